@@ -35,7 +35,8 @@ struct Task {
   // Of a run of the aimed search, in place of the faults that the seed draws. Result::more then has
   // its call sites (aim::Seen), and `branch` only tells it from other runs of the seed.
   std::optional<faults::Plan> aimed = std::nullopt;
-  std::size_t scene = 0;  // of such a run: its index in Subject::aiming
+  std::size_t scene = 0;            // of such a run: its index in Subject::aiming
+  std::int64_t aimed_until_ms = 0;  // the time for the faults of such a run ends no earlier
   bool operator==(const Task&) const = default;
 };
 

@@ -291,6 +291,13 @@ TEST_F(Aimed, ASiteThatOnlyAFaultRevealsGetsFaultsToo) {
   expect({"test", "compose.yaml"}, 1, {"2 faults are enough", "POST /orders/", "POST /cancel/"});
 }
 
+// The cancellation comes 10 s after the last call of a run without faults.
+TEST_F(Aimed, AFaultAtARevealedSiteHasTimeForItsWholeLength) {
+  top_ = "x-drawproof: {faults: [partition], longest_hold: 11s}\n";
+  add_shop("if not ask('POST /orders/1', 10) and not ask('POST /cancel/1', 9): sys.exit('stuck')");
+  expect({"test", "compose.yaml", "--aim", "99", "--seeds", "1..1"}, 1, {"2 faults are enough"});
+}
+
 TEST_F(Aimed, AnAnswerIsHeldUpToTheTimeLimitOfItsCaller) {
   top_ = "x-drawproof: {faults: [partition]}\n";
   add_shop(R"(began = time.monotonic()

@@ -140,6 +140,20 @@ void Planner::make_plan(Run& run) const {
   }
 }
 
+// A call that only a fault has revealed may come long after all calls of a run without faults.
+std::int64_t Planner::end_of_faults_ms(const Run& run) const {
+  constexpr std::int64_t kMargin_ms = 1000;
+  std::int64_t end_ms = 0;
+  for (const std::size_t index : run.entries) {
+    const Aim& aim = entries_[index].aim;
+    for (std::size_t i = 0; i < aim.choices.size(); ++i) {
+      const std::int64_t lasts_ms = repeats(aim.faults[i]) ? 0 : aim.faults[i].for_ms;
+      end_ms = std::max(end_ms, (aim.choices[i].front().at_us / 1000) + lasts_ms + kMargin_ms);
+    }
+  }
+  return end_ms;
+}
+
 void Planner::add_random_runs(std::uint64_t count) {
   for (; count > 0; --count, ++random_runs_) {
     const std::size_t scene = random_scenes_[random_runs_ % random_scenes_.size()];
@@ -184,7 +198,7 @@ std::vector<Planned> Planner::next_round() {
   std::vector<Planned> runs;
   runs.reserve(round_.size());
   for (const Run& run : round_) {
-    runs.push_back(planned(run.path, run.plan));
+    runs.emplace_back(planned(run.path, run.plan)).until_ms = end_of_faults_ms(run);
   }
   return runs;
 }

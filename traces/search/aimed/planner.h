@@ -38,6 +38,7 @@ struct Planned {
   std::uint64_t seed = 1;
   faults::Plan plan;
   std::size_t scene = 0;
+  std::int64_t until_ms = 0;  // as Task::aimed_until_ms
 };
 
 class Planner {
@@ -100,6 +101,7 @@ class Planner {
   Run pack(const std::vector<std::size_t>& order);
   Run run_alone(const std::vector<std::size_t>& order);
   void make_plan(Run& run) const;
+  std::int64_t end_of_faults_ms(const Run& run) const;
   void add_random_runs(std::uint64_t count);
   void note_miss(Entry& entry, bool was_alone) const;
   void learn_of_aims(const Run& run, const Seen& seen);

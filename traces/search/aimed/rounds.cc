@@ -30,7 +30,8 @@ void AimedRounds::begin_round() {
              .compared = chosen_for_repeat(0, planned_, options_.repeat_percent),
              .branch = {label},
              .aimed = std::move(run.plan),
-             .scene = run.scene});
+             .scene = run.scene,
+             .aimed_until_ms = run.until_ms});
     std::optional<aim::Seen> seen =
         options_.recall
             ? aim::seen_from_text(options_.recall(task), targets.services.size(), faults)

@@ -107,9 +107,14 @@ std::vector<faults::Kind> idle_kinds(const Setup& setup) {
 }
 
 // Each short fault makes a client wait or retry, and those of one client add up.
-Setup with_aimed_plan(Setup setup, const faults::Plan& plan) {
+Setup with_aimed_plan(Setup setup, const faults::Plan& plan, std::chrono::milliseconds until) {
   constexpr std::chrono::milliseconds kPerFault{300};
-  return with_plan_at_calls(std::move(setup), plan, kPerFault * std::ssize(plan.faults));
+  setup = with_plan_at_calls(std::move(setup), plan, kPerFault * std::ssize(plan.faults));
+  if (may_prolong_faults(setup)) {
+    until = std::min(until, std::chrono::milliseconds(faults::kDay_ms));
+    setup.lasts = std::max(setup.lasts, std::chrono::ceil<std::chrono::seconds>(until));
+  }
+  return setup;
 }
 
 Setup with_given_plan(Setup setup, const faults::Plan& plan) {

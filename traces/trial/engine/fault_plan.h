@@ -16,8 +16,8 @@ faults::Plan draw_faults(const Setup& setup, const Run& run, simnet::StreamKey r
 std::vector<faults::Kind> idle_kinds(const Setup& setup);
 
 // The setup with this plan, and with time for its longest fault even if that strikes at the last
-// call of a client.
-Setup with_aimed_plan(Setup setup, const faults::Plan& plan);
+// call of a client. That time ends no earlier than `until`, unless the setup fixes it.
+Setup with_aimed_plan(Setup setup, const faults::Plan& plan, std::chrono::milliseconds until);
 // The same for a plan of the user. Each timed fault that begins also gets its whole length, unless
 // the setup fixes how long faults strike.
 Setup with_given_plan(Setup setup, const faults::Plan& plan);

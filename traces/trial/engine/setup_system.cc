@@ -81,7 +81,8 @@ Setup SetupSystem::setup_for(const fuzz::Task& task) const {
   if (!task.aimed) {
     return setup_;
   }
-  Setup aimed = with_aimed_plan(setup_, *task.aimed);
+  Setup aimed =
+      with_aimed_plan(setup_, *task.aimed, std::chrono::milliseconds(task.aimed_until_ms));
   aimed.watched = {aiming, &aiming->scenes.at(task.scene)};
   return aimed;
 }
