@@ -1,11 +1,14 @@
 // A model of the built-in bank (system/lottery/bank/bank.h), called by the worker's real decisions.
 //
 // The bank executes a call once for each key, with either outcome, and only before the call's
-// deadline. Any request may get an error or no answer, and a look-up may miss what has happened.
+// deadline. Any request may get no answer or an error of kBankErrors, and a look-up may miss what
+// has happened.
 #include <algorithm>
 
 #include "properties/purchases/payer.h"
+#include "properties/purchases/provider_notes.h"
 #include "properties/purchases/terms.h"
+#include "system/lottery/protocol/bank_errors.h"
 #include "system/lottery/protocol/bank_facts.h"
 #include "system/lottery/worker/bank_steps.h"
 
@@ -32,6 +35,30 @@ Answer definite(const std::string& outcome) {
   return {refuses(outcome) ? 402 : 200, rpc::encode(lottery::BankAnswer{outcome})};
 }
 
+// Stored paths name the first two errors by their status alone.
+Effect effect_of(const lottery::BankError& error) {
+  const std::string word(error.word);
+  const bool is_plain = word == "out_of_service" || word == "not_found";
+  return {std::to_string(error.status) + (is_plain ? "" : " " + word),
+          {error.status, rpc::encode(lottery::ErrorView{word, ""})}};
+}
+
+// A late payment gets its error when the deadline passes.
+bool may_get(const lottery::BankError& error, bool looks_up) {
+  switch (error.when) {
+    case lottery::BankError::When::any_request:
+      return true;
+    case lottery::BankError::When::payment:
+      return !looks_up;
+    case lottery::BankError::When::look_up:
+      return looks_up;
+    case lottery::BankError::When::late_payment:
+    case lottery::BankError::When::wrong_request:
+      break;
+  }
+  return false;
+}
+
 std::vector<Message> messages_for(const lottery::BankCall& call, const lottery::BankStep& step) {
   if (step.what == lottery::BankStep::Do::end) {
     const std::optional<lottery::Command> fact = lottery::fact_of(call, step.outcome);
@@ -45,6 +72,16 @@ std::vector<Message> messages_for(const lottery::BankCall& call, const lottery::
            {},
            request,
            rpc::pack(WorkerTask{call, looks_up})}};
+}
+
+std::vector<Message> messages_after(const WorkerTask& task, const Answer& answer,
+                                    exhaustive::Parts& notes) {
+  using Do = lottery::BankStep::Do;
+  notes.put(kind_of_status("bank", answer.status));
+  const lottery::BankReply reply{answer.status != Answer::kNotAsked, std::max(answer.status, 0),
+                                 answer.body};
+  return messages_for(
+      task.call, lottery::next_step(task.call, {task.looks_up ? Do::look_up : Do::send}, reply));
 }
 
 // A worker reads the rows after `after` up to `last`, and the ledger gets what it makes of them.
@@ -66,18 +103,27 @@ Offer file_of(std::string words, const Outside& outside, std::int64_t after, std
   return offer;
 }
 
-Offer deadline_of(const Call& call, const Outside& outside) {
+// A request that arrives after its deadline has no effect. It gets an error, also if an earlier
+// copy was carried out and the bank has forgotten its key since. So it is replaced by what its
+// worker sends after that error.
+Offer deadline_of(const Call& call, const Outside& outside, exhaustive::Parts& notes) {
   Offer offer = file_of("the deadline of " + call.key + " passes at the bank", outside,
                         outside.read, std::ssize(outside.rows), kJustNow_us);
   offer.message.entry.shifts = {
       {call.table, "not_after_us", call.id, call.not_after_us - kJustNow_us}};
   offer.is_dependable = true;
-  offer.keeps = [key = call.key](const Message& message) -> std::optional<Message> {
+  offer.keeps = [key = call.key, &notes](const Message& message) -> std::optional<Message> {
     if (message.request.method.empty() || rpc::unpack<WorkerTask>(message.task).call.key != key) {
       return message;
     }
     const auto sent = rpc::try_decode<lottery::BankRequest>(message.request.body);
-    return sent && sent->not_after_us == 0 ? std::optional(message) : std::nullopt;
+    if (!sent || sent->not_after_us == 0) {
+      return sent ? std::optional(message) : std::nullopt;
+    }
+    const std::vector<Message> next =
+        messages_after(rpc::unpack<WorkerTask>(message.task),
+                       effect_of(lottery::bank_error("too_late")).answer, notes);
+    return next.empty() ? std::nullopt : std::optional(next.front());
   };
   return offer;
 }
@@ -97,7 +143,7 @@ class BuiltInBank final : public Payer {
                          kLeaseTask},
                         true});
       if (call.not_after_us > 0) {
-        offers.push_back(deadline_of(call, outside));
+        offers.push_back(deadline_of(call, outside, notes_));
         // By the ledger's clock, the deadline has passed.
         old.message.entry.shifts.push_back(
             {call.table, "not_after_us", call.id, call.not_after_us - kNow_us});
@@ -118,13 +164,14 @@ class BuiltInBank final : public Payer {
   }
 
   std::vector<Effect> effects(const Outside& outside, const Request& request) override {
-    std::vector<Effect> effects{
-        {"no answer"}, {"503", {503, "{}"}}, {"the breaker is open", {Answer::kNotAsked}}};
+    std::vector<Effect> effects{{"no answer"}, {"the breaker is open", {Answer::kNotAsked}}};
     const bool looks_up = request.method == "GET";
     const std::string key =
         looks_up ? request.target.substr(request.target.rfind('/') + 1) : request.key;
-    if (looks_up) {
-      effects.push_back({"404", {404, "{}"}});
+    for (const lottery::BankError& error : lottery::kBankErrors) {
+      if (may_get(error, looks_up)) {
+        effects.push_back(effect_of(error));
+      }
     }
     if (const Kept* const kept = outside.under(key)) {
       effects.push_back({kept->outcome + " before", definite(kept->outcome)});
@@ -144,13 +191,7 @@ class BuiltInBank final : public Payer {
 
   std::vector<Message> resume(const Message& message, const Answer& answer) override {
     if (message.task != kLeaseTask) {
-      const auto task = rpc::unpack<WorkerTask>(message.task);
-      using Do = lottery::BankStep::Do;
-      const lottery::BankReply reply{answer.status != Answer::kNotAsked, std::max(answer.status, 0),
-                                     answer.body};
-      return messages_for(
-          task.call,
-          lottery::next_step(task.call, {task.looks_up ? Do::look_up : Do::send}, reply));
+      return messages_after(rpc::unpack<WorkerTask>(message.task), answer, notes_);
     }
     std::vector<Message> sent;
     const auto leased = rpc::try_decode<lottery::BankCalls>(answer.body);

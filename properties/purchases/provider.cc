@@ -175,6 +175,7 @@ class Provider final : public Payer {
       begin(task, lottery::after_store(step_of(task), answer.status == 200 ? stored : std::nullopt),
             sent);
     } else {
+      notes_.put(kind_of_status("payments", answer.status));
       task.answers.push_back(answer);
       go_on(task, sent);
     }

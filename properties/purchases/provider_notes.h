@@ -18,4 +18,9 @@ inline std::string kind_of(const std::string& payment_kind, std::string_view ste
          kStandings.at(static_cast<std::size_t>(answer.is));
 }
 
+// `service`: "bank" or "payments".
+inline std::string kind_of_status(const std::string& service, int status) {
+  return service + " answers " + std::to_string(status);
+}
+
 }  // namespace purchases

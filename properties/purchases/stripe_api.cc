@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "properties/purchases/terms.h"
+#include "system/bank/passing_errors.h"
 #include "system/input/format.h"
 #include "system/lottery/web/forms.h"
 
@@ -299,6 +300,24 @@ void add_changes(std::vector<Offer>& offers, const Outside& outside, const Objec
   }
 }
 
+// The request stays under way, so one of these may also follow its effect.
+void add_passing_errors(const Request& request, std::vector<Effect>& effects) {
+  const auto add = [&](const bank::PassingError& it) {
+    const Json error{{"type", it.type}, {"code", it.code}};
+    effects.push_back({fmt::format("{} {}", it.status, it.code.empty() ? it.type : it.code),
+                       {it.status, Json{{"error", error}}.dump()}});
+  };
+  std::ranges::for_each(bank::kTurnAways, add);
+  add(bank::kTooManyRequests);
+  add(bank::kOutOfService);
+  if (request.method == "POST") {
+    add(bank::kKeyInUse);
+  }
+  for (const int status : bank::kGatewayStatuses) {
+    effects.push_back({fmt::format("{} of a gateway", status), {status, "<html>"}});
+  }
+}
+
 }  // namespace
 
 std::vector<Effect> stripe_effects(const Outside& outside, const Request& request,
@@ -325,6 +344,7 @@ std::vector<Effect> stripe_effects(const Outside& outside, const Request& reques
   effects.push_back({"no answer"});
   effects.push_back({"401", error_of(401, "")});
   effects.push_back({is_keyed ? "503" : "500", error_of(is_keyed ? 503 : 500, "")});
+  add_passing_errors(request, effects);
   return effects;
 }
 

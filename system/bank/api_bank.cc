@@ -7,6 +7,7 @@
 
 #include "system/bank/events.h"
 #include "system/bank/pages.h"
+#include "system/bank/passing_errors.h"
 #include "system/bank/reading.h"
 #include "system/crypto/sha256.h"
 #include "system/env/async.h"
@@ -36,18 +37,13 @@ rpc::HttpResponse html_response(int status, std::string body) {
       std::move(body)};
 }
 
+Answer answer_of(const PassingError& error) {
+  return error_answer(error.status, error.type, error.code, std::string(error.message));
+}
+
 Answer turned_away(Luck& luck) {
   probe::hit<"bank_api.turned_away">();
-  const std::array answers{
-      error_answer(400, "invalid_request_error", "rate_limit",
-                   "Too many requests for this object."),
-      error_answer(401, "invalid_request_error", "api_key_expired", "The key has expired."),
-      error_answer(403, "invalid_request_error", "", "The key may not do this now."),
-      error_answer(409, "idempotency_error", "", "This conflicts with another request."),
-      error_answer(424, "api_error", "", "A service outside the bank has failed."),
-      error_answer(429, "invalid_request_error", "lock_timeout",
-                   "Another request holds this object.")};
-  return answers.at(luck.below("payments.turned_away", answers.size()));
+  return answer_of(kTurnAways.at(luck.below("payments.turned_away", kTurnAways.size())));
 }
 
 // As a bearer token, or as the user of basic authentication, as `curl -u` sends it.
@@ -120,7 +116,6 @@ env::awaitable<void> ApiBank::drain(env::Instant deadline) { co_await server_->d
 // The request that follows an error is mostly the one that is to find out or to clean up.
 env::awaitable<rpc::HttpResponse> ApiBank::pass_gateway(rpc::HttpRequest request) {
   constexpr env::Duration kRightAfter = std::chrono::milliseconds(100);
-  constexpr std::array kGatewayStatuses{500, 502, 503, 504};
   if (!request.target.starts_with("/v1/")) {
     co_return co_await handle(std::move(request), true);
   }
@@ -192,7 +187,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool
                      : html_response(invalid.answer.status, message_page(invalid.what()));
   } catch (const store::Error& failure) {
     env_.fail_stop(failure.what());
-    co_return response_of(error_answer(503, "api_error", "", "The bank is out of service."));
+    co_return response_of(answer_of(kOutOfService));
   }
 }
 
@@ -213,8 +208,7 @@ std::optional<Answer> ApiBank::refusal_of(const rpc::HttpRequest& request) {
   if ((options_.requests_per_s > 0 && ++in_this_second_ > options_.requests_per_s) ||
       luck_.strikes(kBusy)) {
     probe::hit<"bank_api.rate_limited">();
-    return error_answer(429, "invalid_request_error", "rate_limit",
-                        "Too many requests. Wait, and try again.");
+    return answer_of(kTooManyRequests);
   }
   return std::nullopt;
 }
@@ -228,9 +222,7 @@ env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters giv
   const std::string own_key = account + "\n" + key;
   if (under_way_.contains(own_key)) {
     probe::hit<"bank_api.key_in_use">();
-    co_return response_of(
-        error_answer(409, "idempotency_error", "idempotency_key_in_use",
-                     "Another request with this key is under way. Try again later."));
+    co_return response_of(answer_of(kKeyInUse));
   }
   const std::string request = crypto::hex_of(crypto::sha256(path + "?" + given.canonical()));
   std::optional<KeptAnswer> answer =

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "system/env/async.h"
+#include "system/lottery/protocol/bank_errors.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -24,9 +25,9 @@ constexpr std::uint64_t kEventDelay_ms = 9000;
 constexpr std::uint64_t kEventsLost = 4;   // one in so many
 constexpr std::uint64_t kEventsTwice = 3;  // the same
 
-rpc::HttpResponse error(int status, std::string_view word) {
-  const ErrorView view{std::string(word), ""};
-  return rpc::json_response(status, rpc::encode(view));
+rpc::HttpResponse error(BankError listed) {
+  const ErrorView view{std::string(listed.word), ""};
+  return rpc::json_response(listed.status, rpc::encode(view));
 }
 
 rpc::HttpResponse definite(const std::string& outcome) {
@@ -91,7 +92,7 @@ env::awaitable<rpc::HttpResponse> Bank::handle(rpc::HttpRequest request) {
     std::int64_t after = 0;
     const char* end = request.target.data() + request.target.size();
     std::from_chars(request.target.data() + kSettlement.size(), end, after);
-    co_return has_rows_up_to(after) ? settlement(after) : error(503, "out_of_service");
+    co_return has_rows_up_to(after) ? settlement(after) : error(bank_error("out_of_service"));
   }
   if (request.method == "GET" && request.target.starts_with(kOutcomes)) {
     co_return outcome_of(request.target.substr(kOutcomes.size()));
@@ -99,9 +100,9 @@ env::awaitable<rpc::HttpResponse> Bank::handle(rpc::HttpRequest request) {
   if (request.method == "GET" && request.target == kRecordsPath) {
     const std::optional<bool> has = from_books([&] { return books_.has_records(); });
     co_return has ? rpc::json_response(200, rpc::encode(RecordsView{*has}))
-                  : error(503, "out_of_service");
+                  : error(bank_error("out_of_service"));
   }
-  co_return error(404, "no_such_route");
+  co_return error(bank_error("no_such_route"));
 }
 
 // A bank that has lost rows would carry out their keys again, and its new rows would never be read.
@@ -123,9 +124,9 @@ rpc::HttpResponse Bank::outcome_of(const std::string& key) {
   const std::optional<std::string> outcome =
       from_books([&] { return books_.outcome(key, lag_us); });
   if (!outcome) {
-    return error(503, "out_of_service");
+    return error(bank_error("out_of_service"));
   }
-  return outcome->empty() ? error(404, "not_found") : definite(*outcome);
+  return outcome->empty() ? error(bank_error("not_found")) : definite(*outcome);
 }
 
 bool Bank::chance(std::string_view setting) {
@@ -137,27 +138,27 @@ env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest r
   const std::string key = request.header(kKeyHeader);
   const auto body = rpc::try_decode<BankRequest>(request.body);
   if (key.empty() || !body || body->amount < 0) {
-    co_return error(400, "bad_request");
+    co_return error(bank_error("bad_request"));
   }
   if (!has_rows_up_to(std::atoll(request.header(kSettledHeader).substr(0, 18).c_str()))) {
-    co_return error(503, "out_of_service");
+    co_return error(bank_error("out_of_service"));
   }
   if (chance("bank.refuse_ppm")) {
     probe::hit<"bank.overloaded">();
-    co_return error(503, "overloaded");
+    co_return error(bank_error("overloaded"));
   }
   const std::int64_t calls_max = env_.setting("bank.calls_max", 0);
   if (calls_max > 0 && static_cast<std::int64_t>(in_progress_.size()) >= calls_max) {
     probe::hit<"bank.too_many_calls">();
-    co_return error(429, "too_many_calls");
+    co_return error(bank_error("too_many_calls"));
   }
   if (in_progress_.contains(key)) {
     probe::hit<"bank.duplicate_met_in_flight">();
-    co_return error(409, "in_progress");
+    co_return error(bank_error("in_progress"));
   }
   std::optional<std::string> outcome = from_books([&] { return books_.outcome(key); });
   if (!outcome) {
-    co_return error(503, "out_of_service");
+    co_return error(bank_error("out_of_service"));
   }
   probe::hit_if<"bank.duplicate_met_after_the_end">(!outcome->empty());
   if (outcome->empty()) {
@@ -169,10 +170,10 @@ env::awaitable<rpc::HttpResponse> Bank::act(std::string kind, rpc::HttpRequest r
     outcome = co_await decide(std::move(call));
     if (!outcome) {
       probe::hit<"bank.disk_failed_at_commit">();
-      co_return error(503, "out_of_service");
+      co_return error(bank_error("out_of_service"));
     }
     if (outcome->empty()) {
-      co_return error(410, "too_late");
+      co_return error(bank_error("too_late"));
     }
   }
   BankEvent event{kind, key, body->reference, *outcome};
@@ -184,7 +185,7 @@ env::awaitable<rpc::HttpResponse> Bank::answer_badly_or(rpc::HttpResponse respon
   if (chance("bank.fail_after_ppm")) {
     probe::hit<"bank.moved_money_and_answered_an_error">();
     env::spawn(env_, tell_later(std::move(event)));
-    co_return error(503, "internal");
+    co_return error(bank_error("internal"));
   }
   if (chance("bank.mute_ppm")) {
     probe::hit<"bank.moved_money_and_was_mute">();
@@ -266,7 +267,8 @@ rpc::HttpResponse Bank::settlement(std::int64_t after) {
   const std::int64_t lag_us = env_.setting("bank.settlement_lag_ms", 0) * 1000;
   const std::optional<SettlementFile> file =
       from_books([&] { return books_.settlement(after, lag_us); });
-  return file ? rpc::json_response(200, rpc::encode(*file)) : error(503, "out_of_service");
+  return file ? rpc::json_response(200, rpc::encode(*file))
+              : error(bank_error("out_of_service"));
 }
 
 }  // namespace lottery

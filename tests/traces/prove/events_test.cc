@@ -6,10 +6,13 @@
 #include "properties/purchases/messages.h"
 #include "properties/purchases/model.h"
 #include "properties/purchases/provider_notes.h"
+#include "system/bank/passing_errors.h"
 #include "system/lottery/payments/tracepoints.h"
+#include "system/lottery/protocol/bank_errors.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/tracepoint.h"
+#include "traces/lottery/aim/targets.h"
 #include "traces/lottery/prove/orders.h"
 #include "traces/lottery/run_options.h"
 
@@ -49,7 +52,22 @@ struct KindCollector final : properties::Watcher {
       }
       return true;
     };
-    cli::play(options.recipe(seed), how);
+    const aim::Targets targets = cli::targets_of(options.scenario, cli::Sites::of_banks);
+    how.targets = &targets;
+    add_statuses(cli::play(options.recipe(seed), how).seen, targets);
+  }
+
+  // The outcome of a call of HTTP begins with its status.
+  void add_statuses(const aim::Seen& seen, const aim::Targets& targets) {
+    for (const aim::SeenSite& site : seen.sites) {
+      const aim::Service& callee = targets.services[site.site.callee];
+      for (const aim::SeenCall& call : site.calls) {
+        if (callee.is_provider && targets.services[site.site.caller].name == "app" &&
+            call.took_us >= 0) {
+          kinds.insert(kind_of_status(callee.name, std::stoi(call.outcome)));
+        }
+      }
+    }
   }
 
   std::set<std::string> kinds;
@@ -82,9 +100,25 @@ TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
   }
   for (const char* const kind :
        {"end_bank_calls", "record_charge declined", "provider charge confirm waiting",
-        "record_movement refund_failure", "provider payout make succeeded"}) {
+        "record_movement refund_failure", "provider payout make succeeded", "bank answers 503",
+        "payments answers 429"}) {
     EXPECT_TRUE(sampled.kinds.contains(kind)) << "the sample is too small for " << kind;
     EXPECT_TRUE(searched.contains(kind)) << kind;
+  }
+}
+
+TEST(ErrorsOfTheBanks, ReachTheirClientsInTheSearch) {
+  const std::set<std::string> searched = kinds_of_the_default_searches();
+  for (const lottery::BankError& error : lottery::kBankErrors) {
+    if (error.when != lottery::BankError::When::wrong_request) {
+      EXPECT_TRUE(searched.contains(kind_of_status("bank", error.status))) << error.word;
+    }
+  }
+  for (const bank::PassingError& error : bank::kTurnAways) {
+    EXPECT_TRUE(searched.contains(kind_of_status("payments", error.status))) << error.message;
+  }
+  for (const int status : bank::kGatewayStatuses) {
+    EXPECT_TRUE(searched.contains(kind_of_status("payments", status))) << status;
   }
 }
 

@@ -39,6 +39,7 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
     scope.assumed.emplace_back(
         "The bank executes no call after its deadline, and keeps keys as long as agreed. The rows "
         "of a settlement file enter the log in their order.");
+    scope.left_out.emplace_back("the bank's errors for a wrong route or body");
   } else {
     scope.real.emplace_back("The cashier's decisions, and the client for Stripe.");
     scope.modelled.emplace_back(
@@ -48,6 +49,10 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
         "under "
         "way. No request is under way for half of that time. Its effect shows once it has an "
         "answer.");
+    scope.left_out.insert(
+        scope.left_out.end(),
+        {"a provider that has lost its objects",
+         "the provider's errors for wrong parameters, or for a key with other ones"});
   }
   if (bounds.has(purchases::kPayouts)) {
     scope.checked.emplace_back("With payouts: S31 (each is paid once) and S6 (no overdraft).");
