@@ -43,8 +43,10 @@ Effect effect_of(const lottery::BankError& error) {
           {error.status, rpc::encode(lottery::ErrorView{word, ""})}};
 }
 
-// A late payment gets its error when the deadline passes.
-bool may_get(const lottery::BankError& error, bool looks_up) {
+// A copy of a request that was carried out may come after its deadline, when the bank has forgotten
+// the key. deadline_of() has the late requests that were not carried out.
+bool may_get(const lottery::BankError& error, const Outside& outside, const Request& request) {
+  const bool looks_up = request.method == "GET";
   switch (error.when) {
     case lottery::BankError::When::any_request:
       return true;
@@ -53,6 +55,8 @@ bool may_get(const lottery::BankError& error, bool looks_up) {
     case lottery::BankError::When::look_up:
       return looks_up;
     case lottery::BankError::When::late_payment:
+      return !looks_up && outside.under(request.key) != nullptr &&
+             rpc::decode<lottery::BankRequest>(request.body).not_after_us != 0;
     case lottery::BankError::When::wrong_request:
       break;
   }
@@ -103,9 +107,8 @@ Offer file_of(std::string words, const Outside& outside, std::int64_t after, std
   return offer;
 }
 
-// A request that arrives after its deadline has no effect. It gets an error, also if an earlier
-// copy was carried out and the bank has forgotten its key since. So it is replaced by what its
-// worker sends after that error.
+// A request that arrives after its deadline has no effect, and gets an error. So it is replaced by
+// what its worker sends after that error.
 Offer deadline_of(const Call& call, const Outside& outside, exhaustive::Parts& notes) {
   Offer offer = file_of("the deadline of " + call.key + " passes at the bank", outside,
                         outside.read, std::ssize(outside.rows), kJustNow_us);
@@ -169,7 +172,7 @@ class BuiltInBank final : public Payer {
     const std::string key =
         looks_up ? request.target.substr(request.target.rfind('/') + 1) : request.key;
     for (const lottery::BankError& error : lottery::kBankErrors) {
-      if (may_get(error, looks_up)) {
+      if (may_get(error, outside, request)) {
         effects.push_back(effect_of(error));
       }
     }
