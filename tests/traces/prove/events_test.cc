@@ -5,6 +5,7 @@
 
 #include "properties/purchases/messages.h"
 #include "properties/purchases/model.h"
+#include "properties/purchases/payer.h"
 #include "properties/purchases/provider_notes.h"
 #include "system/bank/passing_errors.h"
 #include "system/lottery/payments/tracepoints.h"
@@ -12,6 +13,7 @@
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/tracepoint.h"
+#include "system/rpc/codec.h"
 #include "traces/lottery/aim/targets.h"
 #include "traces/lottery/prove/orders.h"
 #include "traces/lottery/run_options.h"
@@ -85,7 +87,7 @@ std::set<std::string> kinds_of_the_default_searches() {
 TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
   KindCollector sampled;
   for (const char* const scenario : {"quick", "weak_bank", "checkout", "hard_provider",
-                                     "second_day", "new_provider", "limits"}) {
+                                     "second_day", "new_provider", "limits", "shaky_gateway"}) {
     for (std::uint64_t seed = 1; seed <= 4; ++seed) {
       sampled.run(scenario, seed);
     }
@@ -120,6 +122,24 @@ TEST(ErrorsOfTheBanks, ReachTheirClientsInTheSearch) {
   for (const int status : bank::kGatewayStatuses) {
     EXPECT_TRUE(searched.contains(kind_of_status("payments", status))) << status;
   }
+}
+
+// A worker that takes this error for a refusal returns a payout that has been paid.
+TEST(ErrorsOfTheBanks, ALateCopyMayBeRefusedAlthoughTheMoneyHasMoved) {
+  const Bounds bounds;
+  exhaustive::Parts notes;
+  const std::unique_ptr<Payer> bank = built_in_bank(bounds, notes);
+  const Request payout{.method = "POST",
+                       .target = "/v1/payouts",
+                       .key = "payout-w1",
+                       .body = rpc::encode(lottery::BankRequest{"w1", 500, "account", 1})};
+  const auto is_too_late = [](const Effect& it) { return it.answer.status == 410; };
+  const std::vector<Effect> first = bank->effects({}, payout);
+  EXPECT_TRUE(std::ranges::none_of(first, is_too_late));
+  const auto paid = std::ranges::find(first, "paid", &Effect::words);
+  ASSERT_NE(paid, first.end());
+  EXPECT_TRUE(
+      std::ranges::any_of(bank->effects(paid->outside.value_or(Outside()), payout), is_too_late));
 }
 
 }  // namespace
