@@ -313,6 +313,12 @@ constexpr PropertyRow kRows[]{
      make_property<class LivePages>},
 };
 
+bool PropertyRow::is_about_outcomes() const {
+  constexpr std::string_view kIds[]{"S1",  "S2",  "S3",  "S4",  "S6", "S13", "S29",
+                                    "S31", "S32", "S56", "S83", "L1", "L2",  "L5"};
+  return std::ranges::count(kIds, id) != 0;
+}
+
 std::span<const PropertyRow> property_rows() { return kRows; }
 
 const PropertyRow* find_property(std::string_view id) {

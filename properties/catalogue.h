@@ -37,6 +37,10 @@ struct PropertyRow {
   Checker (*make)(const SharedEvidence&) = nullptr;
 
   bool is_liveness() const { return id.starts_with('L'); }
+  // It judges what has become of money and tickets, by the books, the bank's journal and what users
+  // have asked for. The others compare with a second statement of the rules, which may share a
+  // mistake of the design, or are not about money.
+  bool is_about_outcomes() const;
 };
 
 // In the order in which they are checked and reported.

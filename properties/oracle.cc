@@ -49,6 +49,14 @@ Oracle::Oracle() {
   }
 }
 
+void Oracle::judge_outcomes_only() {
+  for (const auto& property : properties_) {
+    if (!find_property(property->id())->is_about_outcomes()) {
+      property->mute();
+    }
+  }
+}
+
 void Oracle::begin_from(store::Database& books, RequestHash hash) {
   reference_.begin_from(books, hash);
   for (const auto& property : properties_) {

@@ -39,6 +39,9 @@ class Oracle {
   // `outside` must exist as long as events come.
   void set_outside(const Outside& outside) { outside_ = &outside; }
 
+  // Mutes all properties but those with PropertyRow::is_about_outcomes().
+  void judge_outcomes_only();
+
   // See Reference::begin_from(). What users have seen cannot be judged then.
   void begin_from(store::Database& books, RequestHash hash);
   void observe(simnet::Time at, const env::EventRef& event);

@@ -11,6 +11,9 @@ void Property::on_event(simnet::Time, const env::EventRef&, const Evidence&) {
 void Property::at_end(const FinalState&, const Reference&) {}
 
 void Property::violated(simnet::Time at, Sentence what) {
+  if (is_muted_) {
+    return;
+  }
   ++violation_count_;
   if (violations_.size() < kKept) {
     violations_.push_back({std::string(id()), at, std::move(what.text), std::move(what.mentions)});

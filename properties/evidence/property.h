@@ -83,6 +83,9 @@ class Property {
   void set_row(const PropertyRow& row) { row_ = &row; }
   std::string_view id() const { return row_->id; }
   std::string_view statement() const { return row_->statement; }
+  // From now on it records no violation. It still reads all events, so the run stays the same.
+  void mute() { is_muted_ = true; }
+  bool is_muted() const { return is_muted_; }
   // Whether it judges only universes in which no fault struck.
   virtual bool without_faults_only() const { return false; }
   // Whether many universes give it nothing to judge.
@@ -125,6 +128,7 @@ class Property {
   static constexpr std::size_t kKept = 8;
   const PropertyRow* row_ = nullptr;
   bool reads_events_ = true;
+  bool is_muted_ = false;
   std::uint64_t checks_ = 0;
   std::uint64_t violation_count_ = 0;
   std::vector<Violation> violations_;

@@ -226,6 +226,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   s.has_backups = fields.boolean_or("backups", false);
   s.guards_bootstrap = fields.boolean_or("guards_bootstrap", false);
   s.has_garbled_input = fields.boolean_or("garbled_input", false);
+  s.judges_outcomes_only = fields.boolean_or("outcomes_only", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
   read_players(fields, s);
@@ -271,11 +272,11 @@ Scenario scenario_from_json(const faults::Json& given, const std::string& where)
   constexpr std::size_t kMistakesMax = 5;
   const faults::Json sound = rpc::parse(shipped_text("quick", where));
   faults::Json json = given;
-  if (json.is_object() && json.contains("like")) {
-    faults::Fields fields(given, where);
-    json = rpc::parse(shipped_text(fields.text("like"), where + ": like"));
-    json.update(given);
-    json.erase("like");
+  while (json.is_object() && json.contains("like")) {  // a shipped scenario may have it too
+    faults::Json own = std::move(json);
+    json = rpc::parse(shipped_text(faults::Fields(own, where).text("like"), where + ": like"));
+    own.erase("like");
+    json.update(own);
   }
   std::string mistakes;
   for (std::size_t count = 0;; ++count) {
@@ -365,6 +366,7 @@ faults::Json to_json(const Scenario& s) {
   }
   put_unless(json, "registry_at_apps", s.has_registry_at_apps, false);
   put_unless(json, "garbled_input", s.has_garbled_input, false);
+  put_unless(json, "outcomes_only", s.judges_outcomes_only, false);
   put_unless(json, "guards_bootstrap", s.guards_bootstrap, false);
   put_unless(json, "backups", s.has_backups, false);
   put_unless(json, "mixed", s.is_mixed, false);

@@ -101,6 +101,7 @@ struct Scenario {
   bool has_garbled_input = false;     // inspector.h and garbled_replay.h
   bool has_backups = false;           // backups.h
   bool guards_bootstrap = false;      // as in a cluster (ledger/bootstrap_guard.h)
+  bool judges_outcomes_only = false;  // PropertyRow::is_about_outcomes()
   std::optional<Scene> scene;
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // the others have their usual value

@@ -46,6 +46,9 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   const probe::Recording recording(probes_);
   const probe::ThresholdScope thresholds(scenario_.thresholds);
   oracle_.set_outside(outside_);
+  if (scenario_.judges_outcomes_only) {
+    oracle_.judge_outcomes_only();
+  }
   set_links();
   add_servers();
   add_clients();
@@ -310,7 +313,7 @@ bool Universe::faultless() const {
 
 // Whether this universe gives the property anything to judge.
 bool Universe::judges(const Property& property) const {
-  return (faultless() || !property.without_faults_only()) &&
+  return !property.is_muted() && (faultless() || !property.without_faults_only()) &&
          (property.checks() > 0 || !property.waits_for_its_case());
 }
 

@@ -72,7 +72,9 @@ TEST(Scenarios, AreWrittenWithEveryField) {
     const faults::Json given = faults::parse_json(text, "s.json");
     const faults::Json written = to_json(properties::scenario_from_json(given, "s.json"));
     for (const auto& [field, value] : given.items()) {
-      EXPECT_TRUE(has_all(written.value(field, faults::Json()), value)) << name << ": " << field;
+      // `like` stands for the fields of another shipped scenario.
+      EXPECT_TRUE(field == "like" || has_all(written.value(field, faults::Json()), value))
+          << name << ": " << field;
     }
     EXPECT_EQ(to_json(properties::scenario_from_json(written, "s.json")), written);
   }

@@ -36,7 +36,8 @@ int list_properties(const std::vector<std::string>& wanted, bool as_json) {
       list.push_back({{"id", row.id},
                       {"name", row.name},
                       {"class", class_of(row)},
-                      {"statement", row.statement}});
+                      {"statement", row.statement},
+                      {"about_outcomes", row.is_about_outcomes()}});
     } else {
       traces::say("{:26} {:8}  {}\n", properties::label_of(row.id), class_of(row), row.statement);
     }

@@ -48,6 +48,9 @@ std::vector<properties::Scenario> scenes_of(const properties::Scenario& scenario
        scenario.is_mixed ? shipped_scenes() : std::vector{scenario}) {
     std::ranges::move(with_silent_variant(scene), std::back_inserter(all));
   }
+  for (properties::Scenario& scene : all) {
+    scene.judges_outcomes_only = scenario.judges_outcomes_only;
+  }
   return all;
 }
 
