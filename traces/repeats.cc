@@ -40,14 +40,11 @@ Words words_without_repeats(std::string_view signature) {
       repeat_begin = repeat_end - length;
     }
   }
+  // Neighbouring numbers are one '#', so a single one at the end may belong to the phrase.
   const std::span rest = std::span(words).subspan(repeat_end);
-  if (rest.size() < repeat_end - repeat_begin &&
+  if (rest.size() < repeat_end - repeat_begin && !(rest.size() == 1 && rest.front() == "#") &&
       std::ranges::equal(rest, std::span(words).subspan(repeat_begin, rest.size()))) {
     words.resize(repeat_end);
-  }
-  // Neighbouring numbers are one '#', so the last one may end a phrase or begin its repetition.
-  if (!words.empty() && words.back() == "#") {
-    words.pop_back();
   }
   return words;
 }

@@ -95,6 +95,7 @@ TEST(Signature, TheNumberOfEqualComplaintsMakesNoOtherFailure) {
   EXPECT_TRUE(are_one_failure("order1 owes 20", "order1 owes 20, order2 owes 30"));
   EXPECT_FALSE(are_one_failure(one, one + "; 5 of 4 seats are sold"));
   EXPECT_FALSE(are_one_failure(one, one + "; " + one + "; order8 has 1 charges and 0 seats"));
+  EXPECT_FALSE(are_one_failure("charges: []", "charges: [20, 20]"));
   EXPECT_FALSE(are_one_failure("it is not paid", "it is not not paid"));
 }
 
