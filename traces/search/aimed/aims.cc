@@ -52,10 +52,12 @@ int yield_of(const SeenCall& call) {
 }
 
 // A job polls in vain until there is work. Only their numbers name its calls, so a fault at an idle
-// poll would also move the later faults from the polls that find work to idle ones.
+// poll would also move the later faults from the polls that take work to idle ones. Reads are left
+// as they are, because there it may be the empty answer that leads to an effect.
 void drop_idle_polls(const SeenSite& seen, std::vector<std::size_t>& calls) {
   const auto is_named = [&](std::size_t i) { return seen.calls[i].request != 0; };
-  if (seen.calls.front().work >= 0 && std::ranges::none_of(calls, is_named)) {
+  if (seen.access == Access::write && seen.calls.front().work >= 0 &&
+      std::ranges::none_of(calls, is_named)) {
     calls.erase(calls.begin(), std::ranges::max_element(calls, {}, [&](std::size_t i) {
                   return yield_of(seen.calls[i]);
                 }));

@@ -54,9 +54,8 @@ Experiments::Experiments(const System& system, const traces::Trace& trace, Budge
 std::optional<std::string> Experiments::run_without(const traces::Kept& removed,
                                                     const traces::Kept& faults) {
   std::optional<std::string> text;
-  // A fork is not worth its cost before the first fault. Nor is it at the end of the start-up,
-  // which has a snapshot already: a run that is to stop before that would have to begin at second
-  // 0.
+  // A fork is not worth its cost before the first fault. The start-up has a snapshot already, and
+  // forking before its end would replay it from second 0.
   if (system_.may_fork && !removed.empty() && removed.front() > 0 &&
       trace_.plan.faults[removed.front()].at_ms > system_.start_of_faults_ms(trace_)) {
     const std::chrono::milliseconds first_change(trace_.plan.faults[removed.front()].at_ms);
