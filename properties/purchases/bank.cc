@@ -35,7 +35,7 @@ Answer definite(const std::string& outcome) {
   return {refuses(outcome) ? 402 : 200, rpc::encode(lottery::BankAnswer{outcome})};
 }
 
-// Stored paths name the first two errors by their status alone.
+// Stored paths name `out_of_service` and `not_found` by their status alone.
 Effect effect_of(const lottery::BankError& error) {
   const std::string word(error.word);
   const bool is_plain = word == "out_of_service" || word == "not_found";
@@ -43,9 +43,9 @@ Effect effect_of(const lottery::BankError& error) {
           {error.status, rpc::encode(lottery::ErrorView{word, ""})}};
 }
 
-// A copy of a request that was carried out may come after its deadline, when the bank has forgotten
-// the key. deadline_of() has the late requests that were not carried out.
-bool may_get(const lottery::BankError& error, const Outside& outside, const Request& request) {
+// The deadline may pass at any step. A request that is too late may have been carried out before,
+// under a key that the bank has forgotten since.
+bool may_get(const lottery::BankError& error, const Request& request) {
   const bool looks_up = request.method == "GET";
   switch (error.when) {
     case lottery::BankError::When::any_request:
@@ -55,8 +55,7 @@ bool may_get(const lottery::BankError& error, const Outside& outside, const Requ
     case lottery::BankError::When::look_up:
       return looks_up;
     case lottery::BankError::When::late_payment:
-      return !looks_up && outside.under(request.key) != nullptr &&
-             rpc::decode<lottery::BankRequest>(request.body).not_after_us != 0;
+      return !looks_up && rpc::decode<lottery::BankRequest>(request.body).not_after_us != 0;
     case lottery::BankError::When::wrong_request:
       break;
   }
@@ -78,16 +77,6 @@ std::vector<Message> messages_for(const lottery::BankCall& call, const lottery::
            rpc::pack(WorkerTask{call, looks_up})}};
 }
 
-std::vector<Message> messages_after(const WorkerTask& task, const Answer& answer,
-                                    exhaustive::Parts& notes) {
-  using Do = lottery::BankStep::Do;
-  notes.put(kind_of_status("bank", answer.status));
-  const lottery::BankReply reply{answer.status != Answer::kNotAsked, std::max(answer.status, 0),
-                                 answer.body};
-  return messages_for(
-      task.call, lottery::next_step(task.call, {task.looks_up ? Do::look_up : Do::send}, reply));
-}
-
 // A worker reads the rows after `after` up to `last`, and the ledger gets what it makes of them.
 Offer file_of(std::string words, const Outside& outside, std::int64_t after, std::int64_t last,
               std::int64_t as_of_us) {
@@ -107,26 +96,18 @@ Offer file_of(std::string words, const Outside& outside, std::int64_t after, std
   return offer;
 }
 
-// A request that arrives after its deadline has no effect, and gets an error. So it is replaced by
-// what its worker sends after that error.
-Offer deadline_of(const Call& call, const Outside& outside, exhaustive::Parts& notes) {
+Offer deadline_of(const Call& call, const Outside& outside) {
   Offer offer = file_of("the deadline of " + call.key + " passes at the bank", outside,
                         outside.read, std::ssize(outside.rows), kJustNow_us);
   offer.message.entry.shifts = {
       {call.table, "not_after_us", call.id, call.not_after_us - kJustNow_us}};
   offer.is_dependable = true;
-  offer.keeps = [key = call.key, &notes](const Message& message) -> std::optional<Message> {
+  offer.keeps = [key = call.key](const Message& message) -> std::optional<Message> {
     if (message.request.method.empty() || rpc::unpack<WorkerTask>(message.task).call.key != key) {
       return message;
     }
     const auto sent = rpc::try_decode<lottery::BankRequest>(message.request.body);
-    if (!sent || sent->not_after_us == 0) {
-      return sent ? std::optional(message) : std::nullopt;
-    }
-    const std::vector<Message> next =
-        messages_after(rpc::unpack<WorkerTask>(message.task),
-                       effect_of(lottery::bank_error("too_late")).answer, notes);
-    return next.empty() ? std::nullopt : std::optional(next.front());
+    return sent && sent->not_after_us == 0 ? std::optional(message) : std::nullopt;
   };
   return offer;
 }
@@ -146,7 +127,7 @@ class BuiltInBank final : public Payer {
                          kLeaseTask},
                         true});
       if (call.not_after_us > 0) {
-        offers.push_back(deadline_of(call, outside, notes_));
+        offers.push_back(deadline_of(call, outside));
         // By the ledger's clock, the deadline has passed.
         old.message.entry.shifts.push_back(
             {call.table, "not_after_us", call.id, call.not_after_us - kNow_us});
@@ -172,7 +153,7 @@ class BuiltInBank final : public Payer {
     const std::string key =
         looks_up ? request.target.substr(request.target.rfind('/') + 1) : request.key;
     for (const lottery::BankError& error : lottery::kBankErrors) {
-      if (may_get(error, outside, request)) {
+      if (may_get(error, request)) {
         effects.push_back(effect_of(error));
       }
     }
@@ -194,7 +175,14 @@ class BuiltInBank final : public Payer {
 
   std::vector<Message> resume(const Message& message, const Answer& answer) override {
     if (message.task != kLeaseTask) {
-      return messages_after(rpc::unpack<WorkerTask>(message.task), answer, notes_);
+      notes_.put(kind_of_status("bank", answer.status));
+      const auto task = rpc::unpack<WorkerTask>(message.task);
+      using Do = lottery::BankStep::Do;
+      const lottery::BankReply reply{answer.status != Answer::kNotAsked, std::max(answer.status, 0),
+                                     answer.body};
+      return messages_for(
+          task.call,
+          lottery::next_step(task.call, {task.looks_up ? Do::look_up : Do::send}, reply));
     }
     std::vector<Message> sent;
     const auto leased = rpc::try_decode<lottery::BankCalls>(answer.body);

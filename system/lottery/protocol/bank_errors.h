@@ -15,7 +15,7 @@ struct BankError {
     payment,       // a charge, refund or payout
     late_payment,  // one whose deadline has passed, and whose key the bank does not know any more
     look_up,
-    wrong_request,  // its route or body is
+    wrong_request,  // its route or body is wrong
   };
 
   int status = 0;

@@ -7,6 +7,7 @@
 #include "properties/purchases/model.h"
 #include "properties/purchases/payer.h"
 #include "properties/purchases/provider_notes.h"
+#include "properties/purchases/stripe_api.h"
 #include "system/bank/passing_errors.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/bank_errors.h"
@@ -109,23 +110,14 @@ TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
   }
 }
 
-TEST(ErrorsOfTheBanks, ReachTheirClientsInTheSearch) {
-  const std::set<std::string> searched = kinds_of_the_default_searches();
-  for (const lottery::BankError& error : lottery::kBankErrors) {
-    if (error.when != lottery::BankError::When::wrong_request) {
-      EXPECT_TRUE(searched.contains(kind_of_status("bank", error.status))) << error.word;
-    }
-  }
-  for (const bank::PassingError& error : bank::kTurnAways) {
-    EXPECT_TRUE(searched.contains(kind_of_status("payments", error.status))) << error.message;
-  }
-  for (const int status : bank::kGatewayStatuses) {
-    EXPECT_TRUE(searched.contains(kind_of_status("payments", status))) << status;
-  }
+bool offers(const std::vector<Effect>& effects, int status, std::string_view word) {
+  return std::ranges::any_of(effects, [&](const Effect& it) {
+    return it.answer.status == status && it.answer.body.find(word) != std::string::npos;
+  });
 }
 
-// A worker that takes this error for a refusal returns a payout that has been paid.
-TEST(ErrorsOfTheBanks, ALateCopyMayBeRefusedAlthoughTheMoneyHasMoved) {
+// A worker that takes one of them for a refusal returns a payout that has been paid.
+TEST(ErrorsOfTheBank, AreOfferedAlsoWhenTheMoneyHasMoved) {
   const Bounds bounds;
   exhaustive::Parts notes;
   const std::unique_ptr<Payer> bank = built_in_bank(bounds, notes);
@@ -133,13 +125,32 @@ TEST(ErrorsOfTheBanks, ALateCopyMayBeRefusedAlthoughTheMoneyHasMoved) {
                        .target = "/v1/payouts",
                        .key = "payout-w1",
                        .body = rpc::encode(lottery::BankRequest{"w1", 500, "account", 1})};
-  const auto is_too_late = [](const Effect& it) { return it.answer.status == 410; };
   const std::vector<Effect> first = bank->effects({}, payout);
-  EXPECT_TRUE(std::ranges::none_of(first, is_too_late));
   const auto paid = std::ranges::find(first, "paid", &Effect::words);
   ASSERT_NE(paid, first.end());
-  EXPECT_TRUE(
-      std::ranges::any_of(bank->effects(paid->outside.value_or(Outside()), payout), is_too_late));
+  const Outside after = paid->outside.value_or(Outside());
+  const Request look_up{.method = "GET", .target = "/v1/outcomes/payout-w1"};
+  for (const lottery::BankError& error : lottery::kBankErrors) {
+    using When = lottery::BankError::When;
+    const Request& request = error.when == When::look_up ? look_up : payout;
+    EXPECT_EQ(offers(bank->effects(after, request), error.status, error.word),
+              error.when != When::wrong_request)
+        << error.word;
+  }
+}
+
+TEST(ErrorsOfTheProvider, AreOffered) {
+  const std::vector<Effect> effects = stripe_effects(
+      {}, {.method = "POST", .target = "/v1/transfers", .key = "k", .body = "amount=500"}, {});
+  std::vector errors{bank::kTooManyRequests, bank::kOutOfService, bank::kKeyInUse};
+  errors.insert(errors.end(), bank::kTurnAways.begin(), bank::kTurnAways.end());
+  for (const bank::PassingError& error : errors) {
+    EXPECT_TRUE(offers(effects, error.status, error.code.empty() ? error.type : error.code))
+        << error.message;
+  }
+  for (const int status : bank::kGatewayStatuses) {
+    EXPECT_TRUE(offers(effects, status, "<html>")) << status;
+  }
 }
 
 }  // namespace
