@@ -8,7 +8,14 @@ x-python: &python
 
 services:
   store:
-    command: redis-server --dir /data --save "" --appendonly yes --appendfsync ${FSYNC:-always} --protected-mode no --hz 1 --loglevel warning
+    # A power loss may tear the last command of the log, which nobody was told of. Redis then refuses to start.
+    command:
+      - sh
+      - -c
+      - |
+        log=/data/appendonlydir/appendonly.aof.manifest
+        [ ! -e $$log ] || echo y | redis-check-aof --fix $$log >/dev/null
+        exec redis-server --dir /data --save "" --appendonly yes --appendfsync ${FSYNC:-always} --protected-mode no --hz 1 --loglevel warning
     restart: always
     volumes: [store:/data]
 
