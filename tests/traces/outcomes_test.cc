@@ -1,4 +1,4 @@
-// The scenario `outcomes`, in which no comparison with a copy of the rules judges.
+// The scenario `outcomes`, in which only the properties about money and tickets judge.
 #include <gtest/gtest.h>
 
 #include "properties/oracle.h"

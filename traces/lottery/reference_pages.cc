@@ -15,9 +15,9 @@ std::string properties_page() {
   std::string body =
       "A *safety* property says what must never happen (exit code 1). A *liveness* property says "
       "what must have happened once\nthe faults have ended (exit code 3). A *monitor* judges "
-      "single steps within a process, and only in a simulation.\nAn *outcome* is about money or "
-      "tickets, and compares with no copy of the rules; the scenario `outcomes` has only these."
-      "\nThe source of each property in "
+      "single steps within a process, and only in a simulation.\nAn *outcome* judges what has "
+      "become of money or tickets, not each step on the way; the scenario `outcomes` has only "
+      "these.\nThe source of each property in "
       "`properties/` says what it compares and what it cannot detect.\n\n"
       "| id | name | class | statement |\n|---|---|---|---|\n";
   const properties::Oracle oracle;
