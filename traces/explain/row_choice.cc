@@ -38,7 +38,8 @@ class RowChooser {
       add_stale_read(stale.front());
     }
     if (!outside.added.empty()) {
-      add_added_write(outside.added.front(), twin_of(compared_, outside.added.front()));
+      const std::size_t write = moving_step_of(outside.added.front());
+      add_added_write(write, twin_of(compared_, write));
     }
     for (std::size_t i = 0; i < wrong.size(); ++i) {
       if (i == kFirstRows) {
@@ -161,6 +162,19 @@ class RowChooser {
     for (const std::size_t call : basis_of(compared_, run_, write)) {
       add({call});
     }
+  }
+
+  // If the write makes a payment: the first write that goes on with it, such as its confirmation,
+  // because only that moves money. Otherwise the write itself.
+  std::size_t moving_step_of(std::size_t write) const {
+    for (std::size_t i = write + 1; i < run_.calls.size(); ++i) {
+      const story::CallRow& call = run_.calls[i];
+      if (call.callee == run_.calls[write].callee && call.access == story::CallRow::Access::write &&
+          call.sent_us <= compared_.violation.at_us && creator_of(run_, i) == write) {
+        return i;
+      }
+    }
+    return write;
   }
 
   // Where the same request, and its last retry, have stopped instead. For a job: its next look at
