@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "traces/search/aimed/lasting_states.h"
 #include "traces/search/aimed/late_payments.h"
 
 namespace pack_test {
@@ -140,6 +141,21 @@ TEST_F(Aims, LateClientsReturnBetweenTheEndOfALeaseAndItsPayment) {
   EXPECT_GE(clients_return_ms, 4000 + 15'000);
   EXPECT_GT(1000 + holds[0].for_ms, clients_return_ms);
   EXPECT_GT(4000 + holds[3].for_ms, clients_return_ms);
+}
+
+TEST_F(Aims, EventsAreAlsoLateWhileAWorkerThatPollsTheBankStandsStill) {
+  targets_.services.push_back(
+      {.name = "worker", .machines = {"worker"}, .kinds = faults::all_kinds()});
+  aim::Seen seen{.sites = {site("POST /hook", 4, kBank, kShop), site("GET /v1/events", 4)},
+                 .struck_us = {}};
+  seen.sites[1].site.caller = targets_.services.size() - 1;
+  const auto is_both = [](const aim::Aim& it) {
+    return it.faults.front().effect == faults::CallEffect::hold &&
+           it.faults.back().kind == faults::Kind::pause;
+  };
+  EXPECT_EQ(std::ranges::count_if(aim::aims_at_lasting_states(seen, targets_), is_both), 0);
+  seen.sites[1].access = aim::Access::read;
+  EXPECT_EQ(std::ranges::count_if(aim::aims_at_lasting_states(seen, targets_), is_both), 1);
 }
 
 TEST_F(Aims, APaymentIsLateAlsoIfNoLeaseShows) {

@@ -52,7 +52,7 @@ constexpr std::array kActions{
 constexpr std::array kEventActions{
     Action{"send each event twice",            {1, 1, 1, 1},       0, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
     Action{"send each event late",             {1, 1, 1, 1},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
-    Action{"send one event of each kind late", {0, 0, 0, 0},       1, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{kOneEventOfEachKindLate,            {0, 0, 0, 0},       1, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
 };
 // clang-format on
 

@@ -56,6 +56,7 @@ std::span<const Action> actions();
 // The actions for the events of a provider. With `most_calls` 0 an action strikes every event, and
 // otherwise the first event of each kind.
 std::span<const Action> event_actions();
+inline constexpr const char* kOneEventOfEachKindLate = "send one event of each kind late";
 
 // `patterns`: as for fnmatch(3).
 bool matches(const std::vector<std::string>& patterns, const std::string& operation);

@@ -1,7 +1,9 @@
 #include "traces/search/aimed/lasting_states.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
+#include <utility>
 
 #include "traces/search/aimed/actions.h"
 
@@ -42,7 +44,8 @@ void add_lagging_replicas(const Seen& seen, const Targets& targets, std::vector<
 }
 
 // A worker is a server that nobody calls.
-void add_standing_workers(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
+std::vector<Aim> standing_workers(const Seen& seen, const Targets& targets) {
+  std::vector<Aim> aims;
   std::set<std::size_t> left_out;
   for (const SeenSite& site : seen.sites) {
     left_out.insert(site.site.callee);
@@ -57,6 +60,36 @@ void add_standing_workers(const Seen& seen, const Targets& targets, std::vector<
                                   .rank = kRankOfAStandstill,
                                   .faults = {fault_of(pause, site, 0, targets)}},
                                  site.calls.front().at_us));
+    }
+  }
+  return aims;
+}
+
+// A worker that asks the provider for its news makes up for a late event, and so hides it.
+void add_late_events_without_polls(const Seen& seen, const Targets& targets,
+                                   std::vector<Aim>& aims) {
+  const auto polls = [&](const Aim& standstill) {
+    return std::ranges::any_of(seen.sites, [&](const SeenSite& it) {
+      return it.site.caller == standstill.site.caller && it.access == Access::read &&
+             targets.services[it.site.callee].is_provider;
+    });
+  };
+  const auto events = std::ranges::find_if(
+      seen.sites, [&](const SeenSite& it) { return targets.services[it.site.caller].is_provider; });
+  const std::vector<Aim> standstills = standing_workers(seen, targets);
+  const auto standstill = std::ranges::find_if(standstills, polls);
+  if (events == seen.sites.end() || standstill == standstills.end()) {
+    return;
+  }
+  for (Aim late : aims_at(*events, targets)) {
+    if (late.what == kOneEventOfEachKindLate) {
+      late.what += ", while the worker stands still";
+      late.rank = kRankOfAStandstill - 1;
+      late.choices.clear();
+      late.faults.push_back(standstill->faults.front());
+      late.supporting = 1;
+      aims.push_back(among_races(std::move(late), standstill->from_us));
+      aims.back().until_us = standstill->until_us;
     }
   }
 }
@@ -83,7 +116,8 @@ void add_outages(const Seen& seen, const Targets& targets, std::vector<Aim>& aim
 std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets) {
   std::vector<Aim> aims;
   add_lagging_replicas(seen, targets, aims);
-  add_standing_workers(seen, targets, aims);
+  std::ranges::move(standing_workers(seen, targets), std::back_inserter(aims));
+  add_late_events_without_polls(seen, targets, aims);
   add_outages(seen, targets, aims);
   return aims;
 }

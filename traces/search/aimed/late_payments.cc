@@ -13,6 +13,9 @@ namespace {
 
 using faults::Kind;
 
+// A long outage disturbs all requests. A mistake that a short fault shows too is explained better
+// by that one, so the most promising short faults come first.
+constexpr int kRankOfALatePayment = 1;
 constexpr int kRankOfAnEarlierStep = 2;  // of a payment, on the same link
 constexpr int kRankOfAnUnseenLease = 2;
 constexpr std::int64_t kForLateClients_ms = 3000;  // from the return of the clients to the payment
@@ -146,7 +149,7 @@ class LatePayments {
   Aim aim_at(const Place& step, const char* what, std::vector<faults::Fault> faults) const {
     Aim aim{.site = site_of(step).site,
             .what = what,
-            .rank = seen_.lease ? 0 : kRankOfAnUnseenLease,
+            .rank = seen_.lease ? kRankOfALatePayment : kRankOfAnUnseenLease,
             .faults = std::move(faults)};
     if (late_client_ && beyond_late_clients_ms(step)) {
       aim.faults.push_back(clog_of_clients(*late_client_, step));
