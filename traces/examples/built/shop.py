@@ -11,7 +11,8 @@ import stripe
 
 stripe.api_key = os.environ["STRIPE_KEY"]
 # A pooled connection is dead after Redis has lost power, which shows only at its next use.
-store = redis.Redis("redis", socket_timeout=5, retry_on_error=[redis.ConnectionError])
+pool = redis.ConnectionPool(host="redis", socket_timeout=5, retry_on_error=[redis.ConnectionError])
+store = redis.Redis(connection_pool=pool)
 
 
 def pay(order: str) -> None:
