@@ -123,7 +123,7 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
       const Json more =
           Json::parse(R"({"like": "busy_site", "holders": 1, "clerks": 1, "testers": 1,
           "resend_percent": 1, "registry_at_apps": true, "backups": true, "garbled_input": true,
-          "guards_bootstrap": true,
+          "guards_bootstrap": true, "outcomes_only": true,
           "thresholds": {"archive.marks": 1}})");
       const Json with_more = to_json(properties::scenario_from_json(more, "more.json"));
       for (const auto& [name, value] : more.items()) {
