@@ -40,7 +40,8 @@ Words words_without_repeats(std::string_view signature) {
       repeat_begin = repeat_end - length;
     }
   }
-  // Neighbouring numbers are one '#', so a single one at the end may belong to the phrase.
+  // Drops a last repetition that is cut off. A lone '#' stays: a signature merges adjacent numbers,
+  // so it may be the end of the phrase and not the beginning of another.
   const std::span rest = std::span(words).subspan(repeat_end);
   if (rest.size() < repeat_end - repeat_begin && !(rest.size() == 1 && rest.front() == "#") &&
       std::ranges::equal(rest, std::span(words).subspan(repeat_begin, rest.size()))) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "properties/purchases/terms.h"
-#include "system/bank/passing_errors.h"
+#include "system/bank/transient_errors.h"
 #include "system/input/format.h"
 #include "system/lottery/web/forms.h"
 
@@ -301,8 +301,8 @@ void add_changes(std::vector<Offer>& offers, const Outside& outside, const Objec
 }
 
 // The request stays under way, so one of these may also follow its effect.
-void add_passing_errors(const Request& request, std::vector<Effect>& effects) {
-  const auto add = [&](const bank::PassingError& it) {
+void add_transient_errors(const Request& request, std::vector<Effect>& effects) {
+  const auto add = [&](const bank::TransientError& it) {
     const Json error{{"type", it.type}, {"code", it.code}};
     effects.push_back({fmt::format("{} {}", it.status, it.code.empty() ? it.type : it.code),
                        {it.status, Json{{"error", error}}.dump()}});
@@ -344,7 +344,7 @@ std::vector<Effect> stripe_effects(const Outside& outside, const Request& reques
   effects.push_back({"no answer"});
   effects.push_back({"401", error_of(401, "")});
   effects.push_back({is_keyed ? "503" : "500", error_of(is_keyed ? 503 : 500, "")});
-  add_passing_errors(request, effects);
+  add_transient_errors(request, effects);
   return effects;
 }
 

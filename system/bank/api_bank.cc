@@ -7,8 +7,8 @@
 
 #include "system/bank/events.h"
 #include "system/bank/pages.h"
-#include "system/bank/passing_errors.h"
 #include "system/bank/reading.h"
+#include "system/bank/transient_errors.h"
 #include "system/crypto/sha256.h"
 #include "system/env/async.h"
 #include "system/probe/probe.h"
@@ -37,7 +37,7 @@ rpc::HttpResponse html_response(int status, std::string body) {
       std::move(body)};
 }
 
-Answer answer_of(const PassingError& error) {
+Answer answer_of(const TransientError& error) {
   return error_answer(error.status, error.type, error.code, std::string(error.message));
 }
 

@@ -237,7 +237,7 @@ const Module kModules[] = {
       "system/rpc", "system/input/format.h", kEventSignature, "system/store",
       "system/lottery/protocol", "system/lottery/rules", "system/lottery/payments",
       "system/lottery/worker/bank_steps.h", "system/lottery/web/forms.h",
-      "system/bank/passing_errors.h"},
+      "system/bank/transient_errors.h"},
      {"boost"}},
     {"traces/calls",
      {"simnet", "simnet/guests/lock_attempt.h", "traces", "system/input"},

@@ -13,7 +13,7 @@ struct BankError {
   enum class When : std::uint8_t {
     any_request,
     payment,       // a charge, refund or payout
-    late_payment,  // one whose deadline has passed, and whose key the bank does not know any more
+    late_payment,  // one whose deadline has passed, and whose key the bank lacks or has forgotten
     look_up,
     wrong_request,  // its route or body is wrong
   };

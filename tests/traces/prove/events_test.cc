@@ -8,7 +8,7 @@
 #include "properties/purchases/payer.h"
 #include "properties/purchases/provider_notes.h"
 #include "properties/purchases/stripe_api.h"
-#include "system/bank/passing_errors.h"
+#include "system/bank/transient_errors.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/bank_errors.h"
 #include "system/lottery/protocol/entry_codec.h"
@@ -144,7 +144,7 @@ TEST(ErrorsOfTheProvider, AreOffered) {
       {}, {.method = "POST", .target = "/v1/transfers", .key = "k", .body = "amount=500"}, {});
   std::vector errors{bank::kTooManyRequests, bank::kOutOfService, bank::kKeyInUse};
   errors.insert(errors.end(), bank::kTurnAways.begin(), bank::kTurnAways.end());
-  for (const bank::PassingError& error : errors) {
+  for (const bank::TransientError& error : errors) {
     EXPECT_TRUE(offers(effects, error.status, error.code.empty() ? error.type : error.code))
         << error.message;
   }

@@ -46,14 +46,15 @@ std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite&
                                       : first_of_each_outcome(action, seen);
 }
 
-// 2: the answer has values. 1: it has none, but the call may have changed something.
+// How much a call has found. 2: its answer has values. 1: it has none, but the call may have
+// changed something. 0: it has found nothing, or failed.
 int yield_of(const SeenCall& call) {
   return call.outcome.starts_with("values") ? 2 : call.outcome.starts_with("done") ? 1 : 0;
 }
 
-// A job polls in vain until there is work. Only their numbers name its calls, so a fault at an idle
-// poll would also move the later faults from the polls that take work to idle ones. Reads are left
-// as they are, because there it may be the empty answer that leads to an effect.
+// Removes the polls of a job before the first one that takes work. A fault names such a call only
+// by its number, and a fault at an idle poll would change the numbers of the later ones. Reads are
+// left as they are, because there it may be the empty answer that leads to an effect.
 void drop_idle_polls(const SeenSite& seen, std::vector<std::size_t>& calls) {
   const auto is_named = [&](std::size_t i) { return seen.calls[i].request != 0; };
   if (seen.access == Access::write && seen.calls.front().work >= 0 &&

@@ -65,7 +65,8 @@ std::vector<Aim> standing_workers(const Seen& seen, const Targets& targets) {
   return aims;
 }
 
-// A worker that asks the provider for its news makes up for a late event, and so hides it.
+// A worker that polls the provider learns of an event before the delayed webhook arrives, which
+// hides the delay. So this aim pauses that worker too.
 void add_late_events_without_polls(const Seen& seen, const Targets& targets,
                                    std::vector<Aim>& aims) {
   const auto polls = [&](const Aim& standstill) {

@@ -137,7 +137,8 @@ class LatePayments {
     return holds;
   }
 
-  // It is timed from the step, because delayed payments change which requests the clients send.
+  // The clog is timed from the step of the payment, not tied to a call of the clients, because
+  // delayed payments change which requests the clients send.
   faults::Fault clog_of_clients(const Place& client, const Place& step) const {
     faults::Fault clog = fault_of(action_of(Kind::clog, On::link, lease_.lasts_ms), site_of(client),
                                   client.call, targets_);

@@ -7,7 +7,7 @@
 
 namespace bank {
 
-struct PassingError {
+struct TransientError {
   int status = 0;
   std::string_view type;
   std::string_view code;
@@ -15,7 +15,7 @@ struct PassingError {
 };
 
 // A seed chooses among these by their index.
-inline constexpr std::array<PassingError, 6> kTurnAways{{
+inline constexpr std::array<TransientError, 6> kTurnAways{{
     {400, "invalid_request_error", "rate_limit", "Too many requests for this object."},
     {401, "invalid_request_error", "api_key_expired", "The key has expired."},
     {403, "invalid_request_error", "", "The key may not do this now."},
@@ -23,11 +23,11 @@ inline constexpr std::array<PassingError, 6> kTurnAways{{
     {424, "api_error", "", "A service outside the bank has failed."},
     {429, "invalid_request_error", "lock_timeout", "Another request holds this object."},
 }};
-inline constexpr PassingError kTooManyRequests{429, "invalid_request_error", "rate_limit",
-                                               "Too many requests. Wait, and try again."};
-inline constexpr PassingError kOutOfService{503, "api_error", "", "The bank is out of service."};
+inline constexpr TransientError kTooManyRequests{429, "invalid_request_error", "rate_limit",
+                                                 "Too many requests. Wait, and try again."};
+inline constexpr TransientError kOutOfService{503, "api_error", "", "The bank is out of service."};
 // Only for a POST.
-inline constexpr PassingError kKeyInUse{
+inline constexpr TransientError kKeyInUse{
     409, "idempotency_error", "idempotency_key_in_use",
     "Another request with this key is under way. Try again later."};
 
