@@ -44,13 +44,20 @@ bool acts_once(const Fault& fault) {
 Nemesis::Nemesis(simnet::World& world, Plan plan)
     : world_(world), plan_(std::move(plan)), acts_(plan_.faults) {}
 
-void Nemesis::start() {
+void Nemesis::set_plan(Plan plan) {
+  plan_ = std::move(plan);
+  acts_ = plan_.faults;
+}
+
+void Nemesis::start() { start(-1); }
+
+void Nemesis::start(std::int64_t armed_ms) {
   for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
     const Fault& fault = plan_.faults[i];
     if (shape_of(fault.kind).aimed) {
       schedule(i, fault.at_ms, [this, i] { aim(aim_.due(i, plan_.faults[i])); });
     } else if (Triggers::waits(fault)) {
-      wait_for_trigger(i);
+      wait_for_trigger(i, fault.at_call && fault.at_ms == armed_ms);
     } else if (fault.kind == Kind::power_cut_when) {
       schedule(i, fault.at_ms, [this, i] { watching_.insert(i); });
       schedule_end(i);
@@ -71,6 +78,9 @@ void Nemesis::withdraw(std::size_t index) {
   for (simnet::Task* const task : std::exchange(scheduled_[index], {})) {
     world_.cancel(*task);
   }
+  if (triggers_ != nullptr) {
+    triggers_->disarm(index);
+  }
 }
 
 void Nemesis::schedule_end(std::size_t index) {
@@ -80,12 +90,16 @@ void Nemesis::schedule_end(std::size_t index) {
   }
 }
 
-void Nemesis::wait_for_trigger(std::size_t index) {
+void Nemesis::wait_for_trigger(std::size_t index, bool at_once) {
   if (triggers_ == nullptr) {
     triggers_ = std::make_shared<Triggers>(world_, [this](std::size_t i) { strike_at_trigger(i); });
   }
-  schedule(index, plan_.faults[index].at_ms,
-           [this, index] { triggers_->arm(index, plan_.faults[index]); });
+  const auto arm = [this, index] { triggers_->arm(index, plan_.faults[index]); };
+  if (at_once) {
+    arm();
+  } else {
+    schedule(index, plan_.faults[index].at_ms, arm);
+  }
 }
 
 // Connections are broken by a later event, because the sender is in the middle of using one.

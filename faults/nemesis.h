@@ -47,6 +47,11 @@ class Nemesis {
 
   // Schedules the whole plan. Call once, at time zero.
   void start();
+  // The same, but the faults with `at_call` whose time is `armed_ms` wait for their calls at once,
+  // without an event.
+  void start(std::int64_t armed_ms);
+  // REQUIRES: the plan has been empty so far. Call start() again afterwards.
+  void set_plan(Plan plan);
   // The run goes on exactly as if the plan lacked this fault. REQUIRES: after start(), and no event
   // of the fault's time or later has run.
   void withdraw(std::size_t index);
@@ -113,7 +118,7 @@ class Nemesis {
 
   void schedule(std::size_t index, std::int64_t at_ms, std::function<void()> action);
   void schedule_end(std::size_t index);
-  void wait_for_trigger(std::size_t index);
+  void wait_for_trigger(std::size_t index, bool at_once);
   void strike_at_trigger(std::size_t index);
   void strike_at_call(std::size_t index, const PassingCall& call);
   bool may_strike() const { return !released_ && world_.now() >= paused_until_; }
@@ -138,7 +143,7 @@ class Nemesis {
   const Fault* still_active(const Fault& ended, const std::string& host) const;
 
   simnet::World& world_;
-  const Plan plan_;
+  Plan plan_;
   std::vector<Fault> acts_;  // the plan's faults; an aimed one is replaced when it strikes
   std::map<std::size_t, std::vector<simnet::Task*>> scheduled_;  // valid until a fault's time
   Aim aim_;

@@ -4,7 +4,6 @@
 #include <utility>
 
 namespace faults {
-namespace {
 
 bool is_of(const AtCall& site, const PassingCall& call) {
   const auto is_written = [&](const std::string& table) {
@@ -17,8 +16,6 @@ bool is_of(const AtCall& site, const PassingCall& call) {
          std::ranges::count(site.callers, call.caller) != 0 &&
          std::ranges::count(site.callees, call.callee) != 0;
 }
-
-}  // namespace
 
 Triggers::Triggers(simnet::World& world, std::function<void(std::size_t)> strike)
     : world_(world), strike_(std::move(strike)) {
@@ -42,6 +39,11 @@ void Triggers::arm(std::size_t number, const Fault& fault) {
   if (fault.until_call) {
     ending_[number] = {&fault, fault.until_call->number};
   }
+}
+
+void Triggers::disarm(std::size_t number) {
+  armed_.erase(number);
+  ending_.erase(number);
 }
 
 std::vector<std::size_t> Triggers::due_at(const PassingCall& call) {

@@ -32,6 +32,9 @@ struct PassingCall {
   std::vector<std::string> writes = {};  // of a COMMIT: the tables that its transaction has changed
 };
 
+// Whether the call counts for AtCall::number.
+bool is_of(const AtCall& site, const PassingCall& call);
+
 class Triggers {
  public:
   // `strike` gets the number of a fault whose trigger has come. REQUIRES: this lives as long as the
@@ -47,6 +50,7 @@ class Triggers {
 
   // Counts from now on. REQUIRES: waits(fault), and the fault outlives this.
   void arm(std::size_t number, const Fault& fault);
+  void disarm(std::size_t number);
   // Returns the numbers of the faults for which this is the moment. `strike` is not called.
   std::vector<std::size_t> due_at(const PassingCall& call);
   // The same for Fault::until_call.

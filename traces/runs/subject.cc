@@ -23,6 +23,9 @@ class Starts {
                      (repeats_from_second_0_ || (!task.aimed && checked_.insert(*start_up).second));
     if ((task.aimed || task.branch.empty()) && task.forks.empty() && !task.second) {
       system_->prepare_seed(task.seed);
+      if (task.aimed) {
+        system_->prepare_aimed(task);
+      }
     }
   }
 

@@ -90,6 +90,8 @@ struct System : commands::System {
   virtual std::optional<std::uint64_t> start_up_of(std::uint64_t /*seed*/) const { return {}; }
   // Makes the snapshot of that start-up, in this process.
   virtual void prepare_seed(std::uint64_t /*seed*/) const {}
+  // After that, just before the worker of an aimed task is forked.
+  virtual void prepare_aimed(const fuzz::Task& /*task*/) const {}
   // As fuzz::Subject::program and ::request.
   std::vector<std::string> worker_command = {};
   virtual std::string request_for(const fuzz::Task& /*task*/) const { return {}; }

@@ -1,5 +1,6 @@
 #include "traces/runs/processes/channel.h"
 
+#include <fcntl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -8,6 +9,8 @@
 #include <cstdint>
 #include <cstring>
 #include <system_error>
+
+#include "simnet/guests/real_state.h"
 
 namespace traces {
 namespace {
@@ -49,6 +52,7 @@ bool fill(int socket, char* into, std::size_t size, int& passed) {
 
 Channel::~Channel() {
   if (socket_ >= 0) {
+    guests::real_descriptors().erase(socket_);
     close(socket_);
   }
 }
@@ -100,5 +104,12 @@ std::optional<std::string> Channel::receive(Channel* end) const {
 }
 
 void Channel::hang_up() const { shutdown(socket_, SHUT_RDWR); }
+
+void Channel::keep_in_workers() {
+  *this = Channel(fcntl(socket_, F_DUPFD_CLOEXEC, guests::kLastReservedDescriptor + 1));
+  if (socket_ >= 0) {
+    guests::real_descriptors().insert(socket_);
+  }
+}
 
 }  // namespace traces

@@ -27,6 +27,8 @@ class Channel {
   std::optional<std::string> receive(Channel* end = nullptr) const;
   // Also for the copies of this end that forks have inherited.
   void hang_up() const;
+  // An isolated worker (worker_process.h) closes the ends that it inherits, except after this.
+  void keep_in_workers();
 
  private:
   explicit Channel(int socket) : socket_(socket) {}

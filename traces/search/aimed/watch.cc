@@ -16,6 +16,8 @@
 namespace aim {
 namespace {
 
+constexpr std::size_t kMostTold = 4096;
+
 Access access_of(const calls::Call& call) {
   if (call.protocol == calls::Protocol::sqlite) {
     return Access::lock;
@@ -82,6 +84,21 @@ bool only_delays(const faults::Fault& fault) {
                            (strikes_one_call(fault) && fault.effect == faults::CallEffect::hold));
 }
 
+std::size_t count_before_faults(const std::vector<Watch::Told>& calls, const faults::Plan& plan) {
+  std::size_t count = calls.size();
+  for (const faults::Fault& fault : plan.faults) {
+    for (const auto* const site : {&fault.at_call, &fault.until_call}) {
+      std::int64_t met = 0;
+      for (std::size_t i = 0; *site && i < count; ++i) {
+        if (is_of(**site, calls[i].call) && ++met == (*site)->number) {
+          count = i;
+        }
+      }
+    }
+  }
+  return count;
+}
+
 Watch::Watch(simnet::World& world, const traces::Redactor& redactor, Options options)
     : world_(world),
       redactor_(redactor),
@@ -110,21 +127,26 @@ void Watch::pass(const calls::Live::Passing& passing) {
   }
   const calls::Call& call = live_.calls()[passing.index];
   latest_ = {.call = passing.index, .is_answer = passing.is_answer, .lock = passing.lock};
-  nemesis_->passes(
-      {.id = passing.index,
-       .moment = passing.is_answer ? faults::CallMoment::answer : faults::CallMoment::request,
-       .caller = world_.host(call.caller).name(),
-       .callee = world_.host(call.callee).name(),
-       .operation = operation_of(passing.index),
-       .serving = operation_of(call.parent),
-       .caller_end = passing.caller_end,
-       .callee_end = passing.callee_end,
-       .port = passing.port,
-       .request = std::string(passing.request),
-       .answer_sequence = passing.answer_sequence,
-       .is_to_provider = providers_.contains(call.callee),
-       .request_number = name.request,
-       .writes = name.writes});
+  faults::PassingCall told{
+      .id = passing.index,
+      .moment = passing.is_answer ? faults::CallMoment::answer : faults::CallMoment::request,
+      .caller = world_.host(call.caller).name(),
+      .callee = world_.host(call.callee).name(),
+      .operation = operation_of(passing.index),
+      .serving = operation_of(call.parent),
+      .caller_end = passing.caller_end,
+      .callee_end = passing.callee_end,
+      .port = passing.port,
+      .request = std::string(passing.request),
+      .answer_sequence = passing.answer_sequence,
+      .is_to_provider = providers_.contains(call.callee),
+      .request_number = name.request,
+      .writes = name.writes};
+  nemesis_->passes(told);
+  if (!passing.is_answer && nemesis_->plan().faults.empty() && told_.size() < kMostTold) {
+    told.request.clear();
+    told_.push_back({.at_ns = world_.now().time_since_epoch().count(), .call = std::move(told)});
+  }
   if (other_observer_) {
     other_observer_(passing);
   }

@@ -41,6 +41,12 @@ class Watch {
     std::shared_ptr<guests::LockAttempt> lock = {};
   };
 
+  // A request of which the nemesis was told.
+  struct Told {
+    std::int64_t at_ns = 0;
+    faults::PassingCall call;  // without its bytes
+  };
+
   // Make it before the first connection. Ownership: `world` and `redactor` outlive it.
   Watch(simnet::World& world, const traces::Redactor& redactor, Options options = {});
 
@@ -64,6 +70,8 @@ class Watch {
   calls::Live& live() { return live_; }
   // As a trace stores it. Empty for calls::kNone.
   std::string operation_of(std::size_t call) const;
+  // The first ones, as long as the plan has no faults.
+  const std::vector<Told>& told() const { return told_; }
   const std::vector<Delayed>& delayed() const { return delayed_; }
   // The calls from Targets::from to `until`. REQUIRES: after report_to() and Nemesis::release().
   Seen seen(const Targets& targets, simnet::Time until) const;
@@ -89,6 +97,10 @@ class Watch {
   std::map<std::size_t, const CallNames::Name*> passed_;
   Delayed latest_;  // of them, as if it were delayed
   std::vector<Delayed> delayed_;
+  std::vector<Told> told_;
 };
+
+// How many of the calls come before the first one at which a fault of the plan strikes or ends.
+std::size_t count_before_faults(const std::vector<Watch::Told>& calls, const faults::Plan& plan);
 
 }  // namespace aim

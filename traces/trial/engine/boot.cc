@@ -18,6 +18,12 @@ bool has_fault_before(const faults::Plan& plan, std::chrono::milliseconds until)
       plan.faults, [&](const faults::Fault& fault) { return fault.at_ms < until.count(); });
 }
 
+bool wait_for_calls_from(const Boot& boot, const faults::Plan& plan) {
+  return !plan.faults.empty() && std::ranges::all_of(plan.faults, [&](const faults::Fault& fault) {
+    return fault.at_call && fault.at_ms == boot.until.count();
+  });
+}
+
 faults::Json to_json(const Boot& boot) {
   return {{"seed", boot.seed}, {"until_ms", boot.until.count()}};
 }
@@ -30,6 +36,9 @@ std::optional<Boot> boot_in(const faults::Json& scenario, const std::string& whe
   const Boot boot{
       .seed = fields.natural("seed"),
       .until = std::chrono::milliseconds(fields.integer("until_ms", 1, faults::kDay_ms))};
+  if (fields.has(kArmsFaultsMember)) {
+    fields.boolean(kArmsFaultsMember);
+  }
   fields.finish();
   return boot;
 }

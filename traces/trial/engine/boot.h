@@ -27,6 +27,14 @@ fuzz::Branch after_start_up(fuzz::Branch branch, const std::optional<Boot>& boot
 // A run with such a fault cannot share its start-up, although that still has the boot seed.
 bool has_fault_before(const faults::Plan& plan, std::chrono::milliseconds until);
 
+// Whether the plan has faults, and each waits for a call from the end of the start-up on.
+bool wait_for_calls_from(const Boot& boot, const faults::Plan& plan);
+
+// A member of kBootMember. True: such faults begin to wait without an event of their own. So the
+// run has the digest of its seed without faults until one strikes, and can share a snapshot with
+// it. Released traces lack it, and have those events.
+inline constexpr const char* kArmsFaultsMember = "arms_faults";
+
 faults::Json to_json(const Boot& boot);
 // Null: the scenario has none. Errors: faults::InputError.
 std::optional<Boot> boot_in(const faults::Json& scenario, const std::string& where = "scenario");

@@ -31,14 +31,13 @@ bool has_plain_start_up(const Boot& boot, const Setup& setup, const Play& how) {
          (how.recipe == nullptr || std::ranges::all_of(how.recipe->tape, is_later));
 }
 
-// Returns whether the world has used up the limit for a hung run since this call.
+}  // namespace
+
 std::function<bool()> hang_watch_of(const simnet::World& world) {
   return [&world, before_s = traces::processor_spent_s(world)] {
     return traces::processor_spent_s(world) - before_s > runs::hang_limit().seconds();
   };
 }
-
-}  // namespace
 
 Boots::Boots(std::uint64_t memory_bytes)
     : memory_bytes_(traces::can_snapshot_guests() ? memory_bytes : 0) {}
@@ -176,6 +175,14 @@ void Boots::drop_oldest() {
 std::list<Boots::Snapshot>::iterator Boots::find_for(const Setup& setup, const Play& how) {
   const std::optional<Boot> boot = boot_of(setup, how);
   return boot && has_plain_start_up(*boot, setup, how) ? find(*boot) : snapshots_.end();
+}
+
+bool Boots::has_snapshot_for(const Setup& setup, const Play& how) {
+  return find_for(setup, how) != snapshots_.end();
+}
+
+std::size_t Boots::snapshots_in_budget() const {
+  return memory_bytes_ / std::max<std::uint64_t>(largest_bytes_, 1);
 }
 
 bool Boots::moves_own_snapshot(const Setup& setup, const Play& how) {

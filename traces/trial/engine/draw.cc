@@ -26,6 +26,9 @@ traces::Trace draw_recipe(const Setup& setup, Run& run, const Play& how,
   }
   if (boot) {
     trace.scenario[kBootMember] = to_json(*boot);
+    if (wait_for_calls_from(*boot, trace.plan)) {
+      trace.scenario[kBootMember][kArmsFaultsMember] = true;
+    }
   }
   return trace;
 }

@@ -152,6 +152,9 @@ const std::vector<calls::Call>& Observers::calls() {
 void Observers::report(const Setup& setup, traces::Trace& trace) {
   if (how_->seen != nullptr && watch_ && setup.watched) {
     *how_->seen = watch_->seen(*setup.watched, simnet::Time(lasts(trace.scenario)));
+    if (setup.on_watched) {
+      setup.on_watched(*watch_);
+    }
   }
   if (gate_ && how_->steering != nullptr) {
     how_->steering->record = gate_->record();

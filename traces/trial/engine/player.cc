@@ -119,14 +119,40 @@ void Player::stand_still() {
   traces::make_snapshot(world_);
 }
 
-void Player::resume(const Setup& setup, const Play& how) {
+void Player::set_play(const Setup& setup, const Play& how) {
   setup_ = &setup;
   how_ = &how;
   observers_.set_play(how);
   recording_.emplace(probes_);
+}
+
+void Player::resume(const Setup& setup, const Play& how) {
+  set_play(setup, how);
   set_recipe();
   observers_.resume_recording(*nemesis_);
   listen();
+}
+
+void Player::go_until(simnet::Time time, const Setup& setup, const Play& how) {
+  set_play(setup, how);
+  if (begin()) {
+    advance(std::min(time, simnet::Time(setup.lasts) - simnet::Duration(1)));
+  }
+}
+
+bool Player::resume_with_faults(const Setup& setup, const Play& how) {
+  set_play(setup, how);
+  trace_ = draw_recipe(setup, run_, how, boot_);
+  const std::vector<aim::Watch::Told>& past = observers_.watch().told();
+  if (aim::count_before_faults(past, trace_.plan) < past.size()) {
+    return false;
+  }
+  nemesis_->set_plan(trace_.plan);
+  nemesis_->start(boot().until.count());
+  for (const aim::Watch::Told& told : past) {
+    nemesis_->passes(told.call);
+  }
+  return true;
 }
 
 void Player::cover(fuzz::Coverage& coverage) {
@@ -230,7 +256,9 @@ void Player::withdraw_held_faults() {
 }
 
 void Player::begin_faults_and_steps() {
-  nemesis_->start();
+  const bool arms_faults = boot_ && !run_.is_starting_up() &&
+                           trace_.scenario.at(kBootMember).value(kArmsFaultsMember, false);
+  nemesis_->start(arms_faults ? boot_->until.count() : -1);
   if (!boot_) {
     withdraw_held_faults();
   }
@@ -298,11 +326,15 @@ Played Player::go_without_seed(bool is_whole) {
   return go_to_end(is_whole);
 }
 
-Played Player::go() {
+// False: somebody has ended the run.
+bool Player::begin() {
+  if (std::exchange(has_begun_, true)) {
+    return true;
+  }
   if (!boot_) {
     begin_faults_and_steps();
     boot_machines();
-    return go_to_end(true);
+    return true;
   }
   // Events of equal time run in the order in which they were scheduled. So a run that could go on
   // from a snapshot schedules its faults only after the start-up, as it would there.
@@ -311,7 +343,7 @@ Played Player::go() {
     begin_faults_and_steps();
   }
   if (run_.is_starting_up() && !start_up()) {
-    return go_to_end(false);
+    return false;
   }
   if (how_->coverage != nullptr) {
     cover(*how_->coverage);
@@ -320,8 +352,10 @@ Played Player::go() {
     begin_faults_and_steps();
   }
   scene_->seed_begins();
-  return go_to_end(true);
+  return true;
 }
+
+Played Player::go() { return go_to_end(begin()); }
 
 Played Player::go_to_end(bool is_whole) {
   const simnet::Time repaired(lasts(trace_.scenario));

@@ -50,13 +50,21 @@ class Player {
   void stand_still();
   void resume(const Setup& setup, const Play& how);
 
+  // After resume(), for a run without faults: up to a later snapshot. It may follow stand_still().
+  void go_until(simnet::Time time, const Setup& setup, const Play& how);
+  // After that and stand_still(): it becomes the run of `setup`, which has the same seed and
+  // faults that wait for calls (boot.h). False: one of these calls is past.
+  bool resume_with_faults(const Setup& setup, const Play& how);
+
   // The rest of the run.
   Played go();
 
  private:
   Player(const Setup& setup, const Play& how, std::optional<Boot> boot, std::uint64_t world_seed);
 
+  void set_play(const Setup& setup, const Play& how);
   void set_recipe();
+  bool begin();
   void begin_faults_and_steps();
   void withdraw_held_faults();
   traces::LiveRun live_run();
@@ -89,6 +97,7 @@ class Player {
   traces::Trace trace_;
   std::optional<faults::Nemesis> nemesis_;
   bool has_booted_machines_ = false;
+  bool has_begun_ = false;  // the part of the run's own seed
   std::uint64_t start_up_steps_ = 0;
   std::size_t due_faults_ = 0;  // those of the plan whose time has come
 };

@@ -19,6 +19,8 @@ class ReferenceRuns {
  public:
   // `how`: of the run that is about to begin. REQUIRES: `setup` has Programs::memo.
   ReferenceRuns(const Setup& setup, const Play& how);
+  // Without a process that stands by, so the run needs ask_over().
+  explicit ReferenceRuns(std::shared_ptr<traces::SharedMemo> memo) : memo_(std::move(memo)) {}
   ~ReferenceRuns();
   ReferenceRuns(const ReferenceRuns&) = delete;
   ReferenceRuns& operator=(const ReferenceRuns&) = delete;
@@ -26,12 +28,20 @@ class ReferenceRuns {
   // Null: that run has died. The answer is kept for the other runs of the setup.
   std::optional<faults::Json> ask(const traces::Trace& recipe, const faults::Json& question) const;
 
+  // Each request is then an empty text there, with a channel for answer_for_reference_run().
+  // Ownership: `requests` outlives the run.
+  void ask_over(const traces::Channel& requests) { requests_ = &requests; }
+
  private:
   std::shared_ptr<traces::SharedMemo> memo_;
   traces::Channel channel_;
+  const traces::Channel* requests_ = &channel_;
   pid_t owner_ = 0;
   pid_t standby_ = 0;
 };
+
+// Takes one request from `asker`, and makes that run in a fork.
+void answer_for_reference_run(Setup setup, const traces::Channel& asker);
 
 // The setup whose next run answers the inquiry.
 Setup with_inquiry(Setup setup, std::shared_ptr<Inquiry> inquiry);

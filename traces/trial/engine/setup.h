@@ -14,6 +14,10 @@
 #include "traces/search/aimed/targets.h"
 #include "traces/trial/trial.h"
 
+namespace aim {
+class Watch;
+}  // namespace aim
+
 namespace trial {
 
 class ReferenceRuns;
@@ -50,7 +54,8 @@ struct Setup {
   story::Narration narration = {};
   bool may_fork = false;
   std::optional<Programs> programs = {};
-  std::shared_ptr<const aim::Targets> watched = {};  // whose calls Play::seen gets
+  std::shared_ptr<const aim::Targets> watched = {};        // whose calls Play::seen gets
+  std::function<void(const aim::Watch&)> on_watched = {};  // is called when that has got them
 
   Boots* boots() const { return programs ? programs->boots.get() : nullptr; }
 };

@@ -5,6 +5,7 @@
 #include "system/probe/probe.h"
 #include "traces/runs/forks.h"
 #include "traces/terminal/interrupt.h"
+#include "traces/trial/engine/aimed_snapshots.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/divergence.h"
 #include "traces/trial/engine/fault_plan.h"
@@ -43,6 +44,23 @@ fuzz::Result run_forks(const Setup& setup, fuzz::Task task) {
 // The branch of an aimed task is only its label.
 fuzz::Branch branch_of(const fuzz::Task& task) { return task.aimed ? fuzz::Branch() : task.branch; }
 
+runs::PlayedSeed run_task(const fuzz::Task& task, const std::function<Played(Play)>& play) {
+  aim::Seen seen;
+  fuzz::Coverage coverage(task.coverage_from_ms.value_or(0));
+  runs::PlayedSeed played{
+      .result = result_of(described(play({.seed = task.seed,
+                                          .branch = branch_of(task),
+                                          .coverage = task.coverage_from_ms ? &coverage : nullptr,
+                                          .seen = task.aimed ? &seen : nullptr,
+                                          .drops_trace_that_holds = !task.compared})),
+                          task.compared)};
+  played.result.features = coverage.features();
+  if (task.aimed) {
+    played.seen = std::move(seen);
+  }
+  return played;
+}
+
 void use_workload(const std::string& file, Setup& setup) {
   std::vector<Step> steps = steps_from(faults::read_json_file(file), file);
   if (!setup.steps && !steps.empty()) {
@@ -68,6 +86,9 @@ SetupSystem::SetupSystem(Setup setup, const std::string& called_as) : setup_(std
   reader = scenario_reader(setup_);
   may_fork = setup_.may_fork;
   plays_forks = may_fork && setup_.boots() != nullptr;
+  if (plays_forks) {
+    aimed_snapshots_ = std::make_shared<AimedSnapshots>();
+  }
   for (const Sometimes& each : setup_.sometimes) {
     quotas.push_back({.situation = each.situation, .percent = each.percent});
   }
@@ -138,21 +159,31 @@ runs::PlayedSeed SetupSystem::play_seed(const fuzz::Task& task, bool from_second
   if (!task.forks.empty()) {
     return {.result = run_forks(setup_, task)};
   }
-  aim::Seen seen;
-  fuzz::Coverage coverage(task.coverage_from_ms.value_or(0));
-  const Play how{.seed = task.seed,
-                 .branch = branch_of(task),
-                 .coverage = task.coverage_from_ms ? &coverage : nullptr,
-                 .from_second_0 = from_second_0,
-                 .seen = task.aimed ? &seen : nullptr,
-                 .drops_trace_that_holds = !task.compared};
-  runs::PlayedSeed played{
-      .result = result_of(described(trial::play(setup_for(task), how)), task.compared)};
-  played.result.features = coverage.features();
-  if (task.aimed) {
-    played.seen = std::move(seen);
+  const bool shares_snapshots = task.aimed && aimed_snapshots_;
+  if (std::optional<runs::PlayedSeed> played =
+          shares_snapshots ? aimed_snapshots_->play(task, aimed_runner()) : std::nullopt) {
+    return std::move(*played);
   }
-  return played;
+  Setup setup = setup_for(task);
+  if (shares_snapshots && task.aimed->faults.empty() && !task.second) {
+    setup.on_watched = [&](const aim::Watch& watch) {
+      aimed_snapshots_->note_calls(task.seed, watch.told());
+    };
+  }
+  return run_task(task, [&](Play how) {
+    how.from_second_0 = from_second_0;
+    return trial::play(setup, how);
+  });
+}
+
+AimedRunner SetupSystem::aimed_runner() const {
+  return {.setup_for = std::bind_front(&SetupSystem::setup_for, this), .run = run_task};
+}
+
+void SetupSystem::prepare_aimed(const fuzz::Task& task) const {
+  if (aimed_snapshots_) {
+    aimed_snapshots_->prepare(task, aimed_runner());
+  }
 }
 
 std::optional<std::uint64_t> SetupSystem::start_up_of(std::uint64_t seed) const {

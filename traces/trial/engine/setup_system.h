@@ -6,6 +6,9 @@
 
 namespace trial {
 
+class AimedSnapshots;
+struct AimedRunner;
+
 // For runs::System::set_up_failure.
 fuzz::Failure as_failure(const Violation& violation);
 
@@ -24,6 +27,7 @@ class SetupSystem : public runs::System {
   runs::PlayedSeed play_seed(const fuzz::Task& task, bool from_second_0) const override;
   std::optional<std::uint64_t> start_up_of(std::uint64_t seed) const override;
   void prepare_seed(std::uint64_t seed) const override;
+  void prepare_aimed(const fuzz::Task& task) const override;
   void prepare_runs_of(const traces::Trace& trace) const override;
   std::string where_runs_differ(std::uint64_t seed) const override;
   commands::FaultSpace fault_space(std::uint64_t seed) const override;
@@ -39,8 +43,10 @@ class SetupSystem : public runs::System {
 
  private:
   Setup setup_for(const fuzz::Task& task) const;
+  AimedRunner aimed_runner() const;
 
   Setup setup_;
+  std::shared_ptr<AimedSnapshots> aimed_snapshots_;  // null: its runs share no start-up
 };
 
 }  // namespace trial

@@ -1,0 +1,197 @@
+// A request comes with a channel. Its text is a time for a new server, which gets that channel as
+// its own, and empty for a run. The asker then sends the task over that channel.
+//
+// The run answers with its result. Before that it may ask for reference runs, and it sends kAlive
+// after each virtual second, which the asker returns. So the asker does not look blocked to its
+// HangWatch, and the run notices when nobody waits for it any more.
+#include "traces/trial/engine/aimed_server.h"
+
+#include <sys/time.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+
+#include "traces/runs/processes/apart.h"
+#include "traces/runs/processes/hang_limit.h"
+#include "traces/runs/processes/snapshot.h"
+#include "traces/story/json.h"
+#include "traces/trial/engine/boots.h"
+#include "traces/trial/engine/player.h"
+#include "traces/trial/engine/reference_runs.h"
+
+namespace trial {
+namespace {
+
+using faults::Json;
+
+constexpr std::string_view kAlive = "alive";
+
+// Guests that compute without end have a limit of their own.
+void limit_processor_time() {
+  const itimerval limit{.it_interval = {},
+                        .it_value = {.tv_sec = runs::hang_limit().seconds(), .tv_usec = 0}};
+  setitimer(ITIMER_PROF, &limit, nullptr);
+}
+
+class Server {
+ public:
+  Server(fuzz::Task task, const AimedRunner& runner) : runner_(runner), calm_(std::move(task)) {
+    calm_.aimed.emplace();
+    calm_.aimed_until_ms = 0;
+    const Setup setup = runner.setup_for(calm_);
+    if (setup.programs && setup.programs->memo) {
+      references_ = std::make_shared<ReferenceRuns>(setup.programs->memo);
+    }
+    how_ = {.seed = calm_.seed, .seen = &unused_};
+    setup_ = setup_of(calm_);
+    player_ = setup_.boots()->take(setup_, how_);
+  }
+
+  // Never returns, because a destructor would end the guests of other snapshots.
+  [[noreturn]] void serve(simnet::Time at, const traces::Channel& requests) {
+    if (!player_) {
+      std::_Exit(EXIT_FAILURE);
+    }
+    limit_processor_time();
+    player_->go_until(at, setup_, how_);
+    player_->stand_still();
+    std::vector<pid_t> forks;
+    for (;;) {
+      traces::Channel along;
+      const std::optional<std::string> text = requests.receive(&along);
+      if (!text) {
+        break;
+      }
+      std::erase_if(forks, [](pid_t fork) { return waitpid(fork, nullptr, WNOHANG) != 0; });
+      const traces::Child child = traces::start_child([&](int) { carry_out(*text, along); });
+      close(child.answer);
+      forks.push_back(child.pid);
+    }
+    // They would die with this process, and their processor time would be lost.
+    for (const pid_t fork : forks) {
+      while (waitpid(fork, nullptr, 0) < 0 && errno == EINTR) {
+      }
+    }
+    leave();
+  }
+
+ private:
+  Setup setup_of(const fuzz::Task& task) const {
+    const Setup setup = runner_.setup_for(task);
+    Setup fitted = setup.boots()->fitted_to_start_up(setup, {.seed = task.seed});
+    fitted.programs.value().references = references_;
+    return fitted;
+  }
+
+  [[noreturn]] void leave() {
+    traces::discard_snapshot(player_->world());
+    std::_Exit(EXIT_SUCCESS);
+  }
+
+  void carry_out(const std::string& text, const traces::Channel& along) {
+    if (!traces::resume_snapshot(player_->world())) {
+      std::_Exit(EXIT_FAILURE);
+    }
+    if (!text.empty()) {
+      serve(simnet::Time(simnet::Duration(std::stoll(text))), along);
+    }
+    limit_processor_time();
+    play_for(along);
+  }
+
+  fuzz::Task task_from(const Json& json) const {
+    faults::PlanNames names;
+    for (const auto& host : player_->world().hosts()) {
+      names.hosts.insert(host->name());
+    }
+    fuzz::Task task = calm_;
+    task.aimed = faults::plan_from_json(json.at("plan"), "plan", names);
+    task.aimed_until_ms = json.at("until_ms");
+    task.compared = json.at("compared");
+    return task;
+  }
+
+  void play_for(const traces::Channel& asker) {
+    const fuzz::Task task = task_from(Json::parse(asker.receive().value_or("")));
+    if (references_) {
+      references_->ask_over(asker);
+    }
+    const Setup setup = setup_of(task);
+    const auto hangs = hang_watch_of(player_->world());
+    runs::PlayedSeed played = runner_.run(task, [&](Play how) {
+      how.on_second = [&](simnet::Time) {
+        asker.send(kAlive);
+        if (!asker.receive() || hangs()) {
+          leave();
+        }
+      };
+      if (!player_->resume_with_faults(setup, how)) {
+        leave();
+      }
+      Played whole = player_->go();
+      player_->stand_still();
+      return whole;
+    });
+    played.result.more = to_text(played.seen.value());
+    traces::discard_snapshot(player_->world());
+    asker.send(to_text(played.result));
+  }
+
+  const AimedRunner runner_;
+  fuzz::Task calm_;  // the same seed without faults
+  std::shared_ptr<ReferenceRuns> references_;
+  aim::Seen unused_;  // it makes the run watch its calls
+  Play how_;
+  Setup setup_;
+  std::unique_ptr<Player> player_;
+};
+
+}  // namespace
+
+pid_t start_server(const fuzz::Task& task, simnet::Time at, const AimedRunner& runner,
+                   const traces::Channel& requests) {
+  const traces::Child child = traces::start_child([&](int) {
+    (void)std::signal(SIGINT, SIG_IGN);  // the command decides
+    (void)std::signal(SIGTERM, SIG_DFL);
+    Server(task, runner).serve(at, requests);
+  });
+  close(child.answer);
+  return child.pid;
+}
+
+void fork_server(const traces::Channel& server, simnet::Time at, const traces::Channel& requests) {
+  server.send(std::to_string(at.time_since_epoch().count()), &requests);
+}
+
+std::optional<runs::PlayedSeed> play_at_server(const traces::Channel& server,
+                                               const fuzz::Task& task, const Setup& setup) {
+  auto [run, theirs] = traces::Channel::make();
+  server.send("", &theirs);
+  theirs = {};
+  const faults::Plan& plan = task.aimed.value();
+  run.send(story::dumped(
+      {{"plan", to_json(plan)}, {"until_ms", task.aimed_until_ms}, {"compared", task.compared}}));
+  std::optional<std::string> text;
+  for (traces::Channel along;;) {
+    text = run.receive(&along);
+    if (text == kAlive) {
+      run.send(kAlive);
+    } else if (text == "") {
+      answer_for_reference_run(setup, along);
+    } else {
+      break;
+    }
+  }
+  std::optional<fuzz::Result> result = fuzz::result_from_text(text.value_or(""));
+  if (!result) {
+    return std::nullopt;
+  }
+  std::optional<aim::Seen> seen = aim::seen_from_text(
+      std::exchange(result->more, {}), setup.watched->services.size(), plan.faults.size());
+  return runs::PlayedSeed{.result = std::move(*result), .seen = std::move(seen)};
+}
+
+}  // namespace trial
