@@ -29,6 +29,8 @@ class Channel {
   void hang_up() const;
   // An isolated worker (worker_process.h) closes the ends that it inherits, except after this.
   void keep_in_workers();
+  // For poll(2).
+  int descriptor() const { return socket_; }
 
  private:
   explicit Channel(int socket) : socket_(socket) {}

@@ -76,21 +76,23 @@ std::vector<pid_t> proc_children(pid_t process) {
   return children;
 }
 
-// The copies of guests (snapshot.h) are no descendants of their simulator, but it has their pidfds.
-std::vector<pid_t> proc_copied_guests(pid_t simulator) {
+// The copies of guests (snapshot.h) and served jobs (fork_server.h) are no descendants of the
+// process that they work for, but it has their pidfds. `own_group` has those that it only
+// inherited.
+std::vector<pid_t> proc_adopted(pid_t process, pid_t own_group) {
   constexpr std::string_view kField = "\nPid:";
-  const std::string folder = proc_folder(simulator) + "/fdinfo/";
-  std::vector<pid_t> guests;
+  const std::string folder = proc_folder(process) + "/fdinfo/";
+  std::vector<pid_t> adopted;
   for (const pid_t descriptor : proc_ids(folder)) {
     const std::string text = proc_text(folder + std::to_string(descriptor));
     if (const std::size_t at = text.find(kField); at != std::string::npos) {
-      const auto guest = static_cast<pid_t>(std::strtol(&text[at + kField.size()], nullptr, 10));
-      if (guest > 0 && getpgid(guest) != getpgid(simulator)) {
-        guests.push_back(guest);
+      const auto other = static_cast<pid_t>(std::strtol(&text[at + kField.size()], nullptr, 10));
+      if (other > 0 && getpgid(other) != own_group) {
+        adopted.push_back(other);
       }
     }
   }
-  return guests;
+  return adopted;
 }
 
 std::vector<pid_t> proc_family(pid_t process) {
@@ -100,6 +102,19 @@ std::vector<pid_t> proc_family(pid_t process) {
     family.insert(family.end(), children.begin(), children.end());
   }
   return family;
+}
+
+std::vector<pid_t> proc_family_with_adopted(pid_t process) {
+  const pid_t own_group = getpgid(process);
+  std::vector<pid_t> members = proc_family(process);
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    for (const pid_t adopted : proc_adopted(members[i], own_group)) {
+      if (std::ranges::count(members, adopted) == 0) {
+        std::ranges::copy(proc_family(adopted), std::back_inserter(members));
+      }
+    }
+  }
+  return members;
 }
 
 // In a frozen cgroup of version 2 a thread has the state S too, so the place where it waits tells.
@@ -156,11 +171,7 @@ bool HangWatch::hangs(std::int64_t now_us) {
       std::min(now_us - std::exchange(looked_us_, now_us), 2 * between_us);
   std::map<pid_t, std::int64_t> used_us;
   bool asleep = true;
-  std::vector<pid_t> members = proc_family(process_);
-  for (const pid_t simulator : std::vector(members)) {
-    std::ranges::copy(proc_copied_guests(simulator), std::back_inserter(members));
-  }
-  for (const pid_t member : members) {
+  for (const pid_t member : proc_family_with_adopted(process_)) {
     used_us[member] = processor_us_of(member);
     if (member != process_ && used_us[member] >= limit_us_) {
       return true;

@@ -1,5 +1,6 @@
 // Tells a process that hangs from one that is only slow. It hangs in two cases:
-// - It, or one of its descendants or guests, has used up the limit of processor time.
+// - It, or one of its descendants, guests or served jobs (fork_server.h), has used up the limit of
+//   processor time.
 // - It is blocked: for kWaitsPerLimit times the limit, all of its threads and descendants have
 //   slept and used no processor time at all. Whoever is runnable, stopped, frozen or waiting for
 //   the disk does not sleep, and the time in which the watcher itself did not run does not count.
