@@ -32,6 +32,13 @@ Queue::Queue(fuzz::Subject subject, Options options)
       options_(std::move(options)),
       workers_(options_of_workers(options_)) {}
 
+Queue::~Queue() {
+  workers_.stop();
+  if (subject_.finish) {
+    subject_.finish();
+  }
+}
+
 bool Queue::run(const Next& next, const Take& take, const std::function<bool()>& go_on) {
   const auto goes_on = [&] {
     return (!go_on || go_on()) && !(options_.interrupted && options_.interrupted());

@@ -35,6 +35,9 @@ class Queue {
   Queue(const commands::System& system, Options options);
   // It plays only tasks.
   Queue(fuzz::Subject subject, Options options);
+  ~Queue();
+  Queue(const Queue&) = delete;
+  Queue& operator=(const Queue&) = delete;
 
   // Returns true when `next` has no recipe and no run is under way. Otherwise `take`, `go_on` or an
   // interrupt has ended it, and its workers are killed. `go_on` is called several times a second,

@@ -1,6 +1,7 @@
 #include "traces/runs/subject.h"
 
 #include <set>
+#include <utility>
 
 #include "traces/runs/processes/workers.h"
 #include "traces/writer.h"
@@ -25,7 +26,14 @@ class Starts {
       system_->prepare_seed(task.seed);
       if (task.aimed) {
         system_->prepare_aimed(task);
+        has_prepared_aimed_ = true;
       }
+    }
+  }
+
+  void finish() {
+    if (std::exchange(has_prepared_aimed_, false)) {
+      system_->end_aimed();
     }
   }
 
@@ -42,6 +50,7 @@ class Starts {
   const bool repeats_from_second_0_;
   std::set<std::uint64_t> checked_;  // start-ups
   bool from_second_0_ = false;
+  bool has_prepared_aimed_ = false;
 };
 
 // In another process, because drawing the recipe may be what has hung or crashed.
@@ -67,7 +76,8 @@ fuzz::Subject subject_of(const std::shared_ptr<const System>& system, bool repea
           .forks = system->plays_forks,
           .trace_of_dead = std::bind_front(trace_of_dead_run, system),
           .prepare = std::bind_front(&Starts::prepare, starts),
-          .aiming = system->aiming};
+          .aiming = system->aiming,
+          .finish = std::bind_front(&Starts::finish, starts)};
 }
 
 std::optional<aim::Seen> seen_in(const fuzz::Subject& subject, const fuzz::Ending& ending) {

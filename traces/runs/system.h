@@ -92,6 +92,8 @@ struct System : commands::System {
   virtual void prepare_seed(std::uint64_t /*seed*/) const {}
   // After that, just before the worker of an aimed task is forked.
   virtual void prepare_aimed(const fuzz::Task& /*task*/) const {}
+  // Frees what that has made. REQUIRES: no aimed run is under way.
+  virtual void end_aimed() const {}
   // As fuzz::Subject::program and ::request.
   std::vector<std::string> worker_command = {};
   virtual std::string request_for(const fuzz::Task& /*task*/) const { return {}; }

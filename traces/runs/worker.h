@@ -34,6 +34,8 @@ struct Subject {
   std::function<void(const Task&)> prepare = {};
   // Not null: `run` honours Task::aimed.
   std::shared_ptr<const Aiming> aiming = {};
+  // Called in this process when its workers have ended, to free what `prepare` made. May be empty.
+  std::function<void()> finish = {};
 };
 
 // The body of a process that was started with Subject::program. Changes the memory layout, calls

@@ -82,6 +82,9 @@ std::optional<SerialRun> SerialRuns::ask(const traces::Trace& recipe,
 traces::Trace without_faults(traces::Trace recipe) {
   recipe.plan = {};
   recipe.scenario.erase(orders::kOrderMember);
+  if (recipe.scenario.contains(trial::kBootMember)) {
+    recipe.scenario[trial::kBootMember].erase(trial::kArmsFaultsMember);
+  }
   recipe.checkpoints.clear();
   recipe.note.clear();
   recipe.verdict = {};

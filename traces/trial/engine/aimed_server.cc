@@ -1,21 +1,14 @@
-// A request comes with a channel. Its text is a time for a new server, which gets that channel as
-// its own, and empty for a run. The asker then sends the task over that channel.
-//
-// The run answers with its result. Before that it may ask for reference runs, and it sends kAlive
-// after each virtual second, which the asker returns. So the asker does not look blocked to its
-// HangWatch, and the run notices when nobody waits for it any more.
+// The worker sends the task to the run, which answers with its result. Before that, the run may ask
+// for reference runs. A run that ends without a result has declined the task.
 #include "traces/trial/engine/aimed_server.h"
 
-#include <sys/time.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <csignal>
 #include <cstdlib>
 
 #include "traces/runs/processes/apart.h"
-#include "traces/runs/processes/hang_limit.h"
+#include "traces/runs/processes/fork_server.h"
 #include "traces/runs/processes/snapshot.h"
 #include "traces/story/json.h"
 #include "traces/trial/engine/boots.h"
@@ -26,15 +19,6 @@ namespace trial {
 namespace {
 
 using faults::Json;
-
-constexpr std::string_view kAlive = "alive";
-
-// Guests that compute without end have a limit of their own.
-void limit_processor_time() {
-  const itimerval limit{.it_interval = {},
-                        .it_value = {.tv_sec = runs::hang_limit().seconds(), .tv_usec = 0}};
-  setitimer(ITIMER_PROF, &limit, nullptr);
-}
 
 class Server {
  public:
@@ -55,26 +39,17 @@ class Server {
     if (!player_) {
       std::_Exit(EXIT_FAILURE);
     }
-    limit_processor_time();
     player_->go_until(at, setup_, how_);
     player_->stand_still();
-    std::vector<pid_t> forks;
-    for (;;) {
-      traces::Channel along;
-      const std::optional<std::string> text = requests.receive(&along);
-      if (!text) {
-        break;
-      }
-      std::erase_if(forks, [](pid_t fork) { return waitpid(fork, nullptr, WNOHANG) != 0; });
-      const traces::Child child = traces::start_child([&](int) { carry_out(*text, along); });
-      close(child.answer);
-      forks.push_back(child.pid);
-    }
-    // They would die with this process, and their processor time would be lost.
-    for (const pid_t fork : forks) {
-      while (waitpid(fork, nullptr, 0) < 0 && errno == EINTR) {
-      }
-    }
+    const auto job = [this](const traces::Channel& asker) {
+      copy_guests();
+      play_for(asker);
+    };
+    const auto server = [this](const std::string& time_ns, const traces::Channel& its_requests) {
+      copy_guests();
+      serve(simnet::Time(simnet::Duration(std::stoll(time_ns))), its_requests);
+    };
+    traces::serve_forks(requests, {.job = job, .server = server});
     leave();
   }
 
@@ -91,15 +66,10 @@ class Server {
     std::_Exit(EXIT_SUCCESS);
   }
 
-  void carry_out(const std::string& text, const traces::Channel& along) {
+  void copy_guests() {
     if (!traces::resume_snapshot(player_->world())) {
-      std::_Exit(EXIT_FAILURE);
+      std::_Exit(EXIT_SUCCESS);
     }
-    if (!text.empty()) {
-      serve(simnet::Time(simnet::Duration(std::stoll(text))), along);
-    }
-    limit_processor_time();
-    play_for(along);
   }
 
   fuzz::Task task_from(const Json& json) const {
@@ -120,14 +90,7 @@ class Server {
       references_->ask_over(asker);
     }
     const Setup setup = setup_of(task);
-    const auto hangs = hang_watch_of(player_->world());
-    runs::PlayedSeed played = runner_.run(task, [&](Play how) {
-      how.on_second = [&](simnet::Time) {
-        asker.send(kAlive);
-        if (!asker.receive() || hangs()) {
-          leave();
-        }
-      };
+    runs::PlayedSeed played = runner_.run(task, [&](const Play& how) {
       if (!player_->resume_with_faults(setup, how)) {
         leave();
       }
@@ -163,27 +126,22 @@ pid_t start_server(const fuzz::Task& task, simnet::Time at, const AimedRunner& r
 }
 
 void fork_server(const traces::Channel& server, simnet::Time at, const traces::Channel& requests) {
-  server.send(std::to_string(at.time_since_epoch().count()), &requests);
+  traces::ask_for_server(server, std::to_string(at.time_since_epoch().count()), requests);
 }
 
 std::optional<runs::PlayedSeed> play_at_server(const traces::Channel& server,
                                                const fuzz::Task& task, const Setup& setup) {
-  auto [run, theirs] = traces::Channel::make();
-  server.send("", &theirs);
-  theirs = {};
+  const traces::ServedJob run(server);
   const faults::Plan& plan = task.aimed.value();
   run.send(story::dumped(
       {{"plan", to_json(plan)}, {"until_ms", task.aimed_until_ms}, {"compared", task.compared}}));
   std::optional<std::string> text;
-  for (traces::Channel along;;) {
-    text = run.receive(&along);
-    if (text == kAlive) {
-      run.send(kAlive);
-    } else if (text == "") {
-      answer_for_reference_run(setup, along);
-    } else {
-      break;
+  std::optional<ReferenceRuns> references;
+  for (traces::Channel along; (text = run.receive(&along)) == ""; along = {}) {
+    if (!references) {
+      references.emplace(setup, Play{.seed = task.seed});
     }
+    references->take_request(along);
   }
   std::optional<fuzz::Result> result = fuzz::result_from_text(text.value_or(""));
   if (!result) {

@@ -28,8 +28,8 @@ pid_t start_server(const fuzz::Task& task, simnet::Time at, const AimedRunner& r
 // Makes a fork of `server` go on to `at`, and then serve `requests`.
 void fork_server(const traces::Channel& server, simnet::Time at, const traces::Channel& requests);
 
-// Waits for the run of `task`, whose setup this is. The run ends if the caller does.
-// Null: it has died or hung, or one of its faults belongs before the snapshot.
+// In a worker: waits for the run of `task`, whose setup this is, as for a ServedJob.
+// Null: the server has gone, or the run cannot go on from its snapshot.
 std::optional<runs::PlayedSeed> play_at_server(const traces::Channel& server,
                                                const fuzz::Task& task, const Setup& setup);
 

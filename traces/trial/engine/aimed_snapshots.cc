@@ -39,7 +39,7 @@ std::vector<aim::Watch::Told> calls_from(const faults::Json& json) {
 
 AimedSnapshots::AimedSnapshots() : owner_(getpid()), noted_calls_(kNotedCalls_bytes) {}
 
-AimedSnapshots::~AimedSnapshots() {
+void AimedSnapshots::end_servers() {
   if (owner_ != getpid()) {
     return;
   }
@@ -50,6 +50,8 @@ AimedSnapshots::~AimedSnapshots() {
     while (server.child != 0 && waitpid(server.child, nullptr, 0) < 0 && errno == EINTR) {
     }
   }
+  chosen_ = nullptr;
+  servers_.clear();
 }
 
 void AimedSnapshots::note_calls(std::uint64_t seed, const std::vector<aim::Watch::Told>& calls) {
@@ -119,7 +121,7 @@ void AimedSnapshots::prepare(const fuzz::Task& task, const AimedRunner& runner) 
     wanted = demands_.emplace(task.seed, at).second ? wanted : at;
     chosen_ = latest_server(task.seed, at);
   }
-  const bool has_room = servers_.size() < std::min(kMostServers, boots->snapshots_in_budget());
+  const bool has_room = servers_.size() < std::min(kMostServers, boots->room_for_snapshots());
   if (wanted && (chosen_ == nullptr || chosen_->at < *wanted) && has_room) {
     chosen_ = &add_server(task, *wanted, runner);
   }

@@ -3,8 +3,7 @@
 //
 // A process can hold only one moment of a world. So each snapshot is a server process
 // (aimed_server.h), which forks for each request. A worker sends its plan there and waits for the
-// result. If none comes, the worker makes the run itself, and a crash or a hang is then reported as
-// that of any other run.
+// result. If the server declines, the worker makes the run itself.
 #pragma once
 
 #include <sys/types.h>
@@ -28,8 +27,7 @@ namespace trial {
 class AimedSnapshots {
  public:
   AimedSnapshots();
-  // Waits for the servers, so that their processor time counts for this process.
-  ~AimedSnapshots();
+  ~AimedSnapshots() { end_servers(); }
   AimedSnapshots(const AimedSnapshots&) = delete;
   AimedSnapshots& operator=(const AimedSnapshots&) = delete;
 
@@ -41,6 +39,8 @@ class AimedSnapshots {
   void prepare(const fuzz::Task& task, const AimedRunner& runner);
   // Call it in that worker. Null: no snapshot has made the run.
   std::optional<runs::PlayedSeed> play(const fuzz::Task& task, const AimedRunner& runner) const;
+  // Frees their memory, and waits for them, so that their processor time counts for this process.
+  void end_servers();
 
  private:
   struct Server {

@@ -31,13 +31,14 @@ bool has_plain_start_up(const Boot& boot, const Setup& setup, const Play& how) {
          (how.recipe == nullptr || std::ranges::all_of(how.recipe->tape, is_later));
 }
 
-}  // namespace
-
+// Returns whether the world has used up the limit for a hung run since this call.
 std::function<bool()> hang_watch_of(const simnet::World& world) {
   return [&world, before_s = traces::processor_spent_s(world)] {
     return traces::processor_spent_s(world) - before_s > runs::hang_limit().seconds();
   };
 }
+
+}  // namespace
 
 Boots::Boots(std::uint64_t memory_bytes)
     : memory_bytes_(traces::can_snapshot_guests() ? memory_bytes : 0) {}
@@ -181,8 +182,9 @@ bool Boots::has_snapshot_for(const Setup& setup, const Play& how) {
   return find_for(setup, how) != snapshots_.end();
 }
 
-std::size_t Boots::snapshots_in_budget() const {
-  return memory_bytes_ / std::max<std::uint64_t>(largest_bytes_, 1);
+std::size_t Boots::room_for_snapshots() const {
+  const std::size_t all = memory_bytes_ / std::max<std::uint64_t>(largest_bytes_, 1);
+  return all - std::min(all, snapshots_.size());
 }
 
 bool Boots::moves_own_snapshot(const Setup& setup, const Play& how) {

@@ -19,9 +19,6 @@ namespace trial {
 
 class Player;
 
-// Returns whether the world has used up the limit for a hung run since this call.
-std::function<bool()> hang_watch_of(const simnet::World& world);
-
 class Boots {
  public:
   // `memory_bytes`: for all snapshots; those that were used longest ago go first.
@@ -46,8 +43,8 @@ class Boots {
   // Makes the snapshot for this run, unless it exists or does not fit into the memory.
   void prepare(const Setup& setup, const Play& how);
   bool has_snapshot_for(const Setup& setup, const Play& how);
-  // How many snapshots as large as that of a start-up fit into the memory.
-  std::size_t snapshots_in_budget() const;
+  // How many further snapshots as large as that of a start-up fit into the memory.
+  std::size_t room_for_snapshots() const;
   // The snapshot for this run, ready to go on. Null: there is none.
   std::unique_ptr<Player> take(const Setup& setup, const Play& how);
   // Whether that would go on with the very guests of this process, which a fork could then no

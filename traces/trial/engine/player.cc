@@ -144,7 +144,9 @@ bool Player::resume_with_faults(const Setup& setup, const Play& how) {
   set_play(setup, how);
   trace_ = draw_recipe(setup, run_, how, boot_);
   const std::vector<aim::Watch::Told>& past = observers_.watch().told();
-  if (aim::count_before_faults(past, trace_.plan) < past.size()) {
+  // From second 0, a run that is over would still have gone on to the end of its second.
+  const bool is_over = judge().is_stuck() || run_.is_finished();
+  if (is_over || aim::count_before_faults(past, trace_.plan) < past.size()) {
     return false;
   }
   nemesis_->set_plan(trace_.plan);

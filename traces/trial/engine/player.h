@@ -53,7 +53,7 @@ class Player {
   // After resume(), for a run without faults: up to a later snapshot. It may follow stand_still().
   void go_until(simnet::Time time, const Setup& setup, const Play& how);
   // After that and stand_still(): it becomes the run of `setup`, which has the same seed and
-  // faults that wait for calls (boot.h). False: one of these calls is past.
+  // faults that wait for calls (boot.h). False: one of these calls is past, or the run is over.
   bool resume_with_faults(const Setup& setup, const Play& how);
 
   // The rest of the run.

@@ -25,30 +25,26 @@ faults::Json answer_of(const Setup& setup, const traces::Trace& recipe,
 }
 
 // Each request comes over a channel of its own, because the run that asks may have forks.
-void stand_by(const Setup& setup, const traces::Channel& requests) {
+void stand_by(Setup setup, const traces::Channel& requests) {
+  if (setup.programs) {
+    setup.programs->memo.reset();  // a reference run asks for no other
+  }
   for (traces::Channel asker; requests.receive(&asker); asker = {}) {
-    answer_for_reference_run(setup, asker);
+    const faults::Json request = faults::Json::parse(asker.receive().value_or("[]"));
+    if (request.empty()) {
+      continue;
+    }
+    const traces::Trace recipe =
+        traces::trace_from_json(request.at(0), "trace", scenario_reader(setup));
+    prepare_start_up(setup, {.recipe = &recipe});
+    const auto run = [&] { return story::dumped(answer_of(setup, recipe, request.at(1))); };
+    const std::optional<std::string> answer = traces::Apart(run).wait();
+    // Once more if its process has died, which may be a mishap of the host.
+    asker.send(answer ? *answer : traces::Apart(run).wait().value_or("null"));
   }
 }
 
 }  // namespace
-
-void answer_for_reference_run(Setup setup, const traces::Channel& asker) {
-  if (setup.programs) {
-    setup.programs->memo.reset();  // a reference run asks for no other
-  }
-  const faults::Json request = faults::Json::parse(asker.receive().value_or("[]"));
-  if (request.empty()) {
-    return;
-  }
-  const traces::Trace recipe =
-      traces::trace_from_json(request.at(0), "trace", scenario_reader(setup));
-  prepare_start_up(setup, {.recipe = &recipe});
-  const auto run = [&] { return story::dumped(answer_of(setup, recipe, request.at(1))); };
-  const std::optional<std::string> answer = traces::Apart(run).wait();
-  // Once more if its process has died, which may be a mishap of the host.
-  asker.send(answer ? *answer : traces::Apart(run).wait().value_or("null"));
-}
 
 ReferenceRuns::ReferenceRuns(const Setup& setup, const Play& how)
     : memo_(setup.programs ? setup.programs->memo : nullptr), owner_(getpid()) {
@@ -88,7 +84,7 @@ std::optional<faults::Json> ReferenceRuns::ask(const traces::Trace& recipe,
   std::optional<std::string> text = memo_->find(request);
   if (!text) {
     std::pair<traces::Channel, traces::Channel> ends = traces::Channel::make();
-    requests_->send("", &ends.second);
+    take_request(ends.second);
     ends.second = {};
     ends.first.send(request);
     text = ends.first.receive().value_or("null");

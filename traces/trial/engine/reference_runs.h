@@ -28,7 +28,9 @@ class ReferenceRuns {
   // Null: that run has died. The answer is kept for the other runs of the setup.
   std::optional<faults::Json> ask(const traces::Trace& recipe, const faults::Json& question) const;
 
-  // Each request is then an empty text there, with a channel for answer_for_reference_run().
+  // `asker` carries the request of a run in another process, and gets the answer.
+  void take_request(const traces::Channel& asker) const { requests_->send("", &asker); }
+  // Each request is then an empty text there, with a channel for take_request().
   // Ownership: `requests` outlives the run.
   void ask_over(const traces::Channel& requests) { requests_ = &requests; }
 
@@ -39,9 +41,6 @@ class ReferenceRuns {
   pid_t owner_ = 0;
   pid_t standby_ = 0;
 };
-
-// Takes one request from `asker`, and makes that run in a fork.
-void answer_for_reference_run(Setup setup, const traces::Channel& asker);
 
 // The setup whose next run answers the inquiry.
 Setup with_inquiry(Setup setup, std::shared_ptr<Inquiry> inquiry);

@@ -186,6 +186,12 @@ void SetupSystem::prepare_aimed(const fuzz::Task& task) const {
   }
 }
 
+void SetupSystem::end_aimed() const {
+  if (aimed_snapshots_) {
+    aimed_snapshots_->end_servers();
+  }
+}
+
 std::optional<std::uint64_t> SetupSystem::start_up_of(std::uint64_t seed) const {
   Boots* const boots = setup_.boots();
   const std::optional<Boot> boot =

@@ -28,6 +28,7 @@ class SetupSystem : public runs::System {
   std::optional<std::uint64_t> start_up_of(std::uint64_t seed) const override;
   void prepare_seed(std::uint64_t seed) const override;
   void prepare_aimed(const fuzz::Task& task) const override;
+  void end_aimed() const override;
   void prepare_runs_of(const traces::Trace& trace) const override;
   std::string where_runs_differ(std::uint64_t seed) const override;
   commands::FaultSpace fault_space(std::uint64_t seed) const override;
