@@ -14,8 +14,9 @@ namespace {
 
 constexpr std::size_t kMostServers = 12;
 constexpr std::size_t kNotedCalls_bytes = 16 << 20;
-// Snapshots lie before the calls 8, 32, 128 and so on of a seed, so that a few serve all its runs.
-constexpr std::size_t kFirstStep_calls = 8;
+// One snapshot lies before the first call of a client, which has loaded its program by then. Others
+// lie 32, 128 and so on calls later, so that a few serve all runs of a seed.
+constexpr std::size_t kFirstStep_calls = 32;
 constexpr std::size_t kStepFactor = 4;
 
 // The members by which a fault names a call.
@@ -33,6 +34,17 @@ std::vector<aim::Watch::Told> calls_from(const faults::Json& json) {
                noted_members(calls.emplace_back()));
   }
   return calls;
+}
+
+// 0: no client makes one.
+std::size_t first_call_of_client(const std::vector<aim::Watch::Told>& calls,
+                                 const aim::Targets& targets) {
+  const auto first = std::ranges::find_if(calls, [&](const aim::Watch::Told& told) {
+    return std::ranges::any_of(targets.services, [&](const aim::Service& service) {
+      return service.is_client && std::ranges::count(service.machines, told.call.caller) != 0;
+    });
+  });
+  return first == calls.end() ? 0 : static_cast<std::size_t>(first - calls.begin());
 }
 
 }  // namespace
@@ -63,7 +75,8 @@ void AimedSnapshots::note_calls(std::uint64_t seed, const std::vector<aim::Watch
 }
 
 // Those before the first fault of the task, the earliest first.
-std::vector<simnet::Time> AimedSnapshots::moments_for(const fuzz::Task& task) {
+std::vector<simnet::Time> AimedSnapshots::moments_for(const fuzz::Task& task,
+                                                      const aim::Targets& targets) {
   std::vector<aim::Watch::Told>& calls = calls_[task.seed];
   if (calls.empty()) {
     calls = calls_from(
@@ -71,8 +84,10 @@ std::vector<simnet::Time> AimedSnapshots::moments_for(const fuzz::Task& task) {
   }
   const std::size_t untouched = aim::count_before_faults(calls, task.aimed.value());
   std::vector<simnet::Time> moments;
-  for (std::size_t i = kFirstStep_calls; i <= untouched && i < calls.size(); i *= kStepFactor) {
-    moments.emplace_back(simnet::Duration(calls[i].at_ns - 1));
+  const std::size_t first = first_call_of_client(calls, targets);
+  for (std::size_t step = 0; first + step <= untouched && first + step < calls.size();
+       step = std::max(kFirstStep_calls, step * kStepFactor)) {
+    moments.emplace_back(simnet::Duration(calls[first + step].at_ns - 1));
   }
   return moments;
 }
@@ -110,14 +125,15 @@ void AimedSnapshots::prepare(const fuzz::Task& task, const AimedRunner& runner) 
   const Setup setup = runner.setup_for(task);
   const Play how{.seed = task.seed};
   Boots* const boots = setup.boots();
-  if (boots == nullptr || task.coverage_from_ms || !boots->has_snapshot_for(setup, how) ||
+  if (boots == nullptr || !setup.watched || task.coverage_from_ms ||
+      !boots->has_snapshot_for(setup, how) ||
       !wait_for_calls_from(boots->boot_of(setup, how).value(), task.aimed.value())) {
     return;
   }
   // A snapshot costs about as much as it saves one run, so only the second run that could use it
   // has it made.
   std::optional<simnet::Time> wanted;
-  for (const simnet::Time at : moments_for(task)) {
+  for (const simnet::Time at : moments_for(task, *setup.watched)) {
     wanted = demands_.emplace(task.seed, at).second ? wanted : at;
     chosen_ = latest_server(task.seed, at);
   }

@@ -50,7 +50,7 @@ class AimedSnapshots {
     pid_t child = 0;  // 0: it is a fork of an earlier server
   };
 
-  std::vector<simnet::Time> moments_for(const fuzz::Task& task);
+  std::vector<simnet::Time> moments_for(const fuzz::Task& task, const aim::Targets& targets);
   const Server* latest_server(std::uint64_t seed, simnet::Time until) const;
   const Server& add_server(const fuzz::Task& task, simnet::Time at, const AimedRunner& runner);
 
