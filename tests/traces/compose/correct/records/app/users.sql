@@ -1,0 +1,4 @@
+FLUSH PRIVILEGES;
+CREATE DATABASE shop;
+CREATE USER shop@'%' IDENTIFIED BY 'word';
+GRANT ALL ON shop.* TO shop@'%';
