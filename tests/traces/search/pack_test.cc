@@ -122,6 +122,19 @@ TEST_F(Aims, TheRestartOfASlowServerComesLater) {
   EXPECT_EQ(aim_to("pause the caller after", seen).rank, of_pause);
 }
 
+TEST_F(Aims, AStatementIsStruckWhereItCommitsAndNotWithinATransaction) {
+  aim::SeenSite seen = site("INSERT INTO jobs", 2);
+  seen.calls[0].awaits_commit = true;
+  EXPECT_EQ(requests_of(aim_to("lose the request", seen)), Requests{2});
+  seen.role = aim::Role::detail;
+  EXPECT_EQ(requests_of(aim_to("lose the request", seen)), (Requests{1, 2}));
+}
+
+TEST_F(Aims, APaymentTimesOutAsEarlyAsItsAnswerIsLost) {
+  const aim::SeenSite seen = site("POST /v1/refunds", 1);
+  EXPECT_EQ(aim_to("hold the answer long", seen).rank, aim_to("lose the answer", seen).rank);
+}
+
 TEST_F(Aims, LateClientsReturnBetweenTheEndOfALeaseAndItsPayment) {
   const aim::Seen seen{
       .sites = {site("POST /hold", 8, kClients, kShop), site("create", 8), site("confirm", 8)},

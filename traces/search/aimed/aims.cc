@@ -73,6 +73,11 @@ std::set<std::size_t> calls_to_strike(const Action& action, const SeenSite& seen
                                     : is_at_named_call              ? kMostOutcomesOfCalls
                                                                     : 3;
   std::vector<std::size_t> possible = possible_calls(action, seen);
+  // One statement may run both within a transaction and by itself. A fault at the former would make
+  // its request fail before the latter, which is the effect.
+  if (seen.role == Role::effect) {
+    std::erase_if(possible, [&](std::size_t i) { return seen.calls[i].awaits_commit; });
+  }
   drop_idle_polls(seen, possible);
   std::set<std::size_t> chosen;
   std::set<std::string> outcomes;

@@ -38,6 +38,8 @@ class EffectMarker {
     for (const PlacedCall& it : run_.all()) {
       sites_[it.site].role = std::min(sites_[it.site].role, role_of(it));
       seen_call(it).work = static_cast<std::int64_t>(first_call_of_work(it));
+      seen_call(it).awaits_commit =
+          run_.call_of(it).is_at_store() && !run_.is_effect(it) && run_.leaves_transaction_open(it);
       if (run_.call_of(it).protocol == calls::Protocol::http) {
         mark_request(it);
       }

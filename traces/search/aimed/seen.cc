@@ -31,6 +31,7 @@ SeenSite site_from(const Json& json) {
       call.number = row.at(5);
       call.work = row.at(6);
       call.is_late = row.at(7);
+      call.awaits_commit = row.size() > 8 && row.at(8).get<bool>();
     }
     site.calls.push_back(std::move(call));
   }
@@ -40,8 +41,9 @@ SeenSite site_from(const Json& json) {
 Json json_of(const SeenSite& seen) {
   Json rows = Json::array();
   for (const SeenCall& call : seen.calls) {
-    rows.push_back(Json::array({call.at_us, call.took_us, call.closed_after_us, call.outcome,
-                                call.request, call.number, call.work, call.is_late}));
+    rows.push_back(
+        Json::array({call.at_us, call.took_us, call.closed_after_us, call.outcome, call.request,
+                     call.number, call.work, call.is_late, call.awaits_commit}));
   }
   return {{"caller", seen.site.caller},
           {"callee", seen.site.callee},

@@ -58,8 +58,9 @@ struct SeenCall {
   // As in faults::AtCall. `number` 0: it is named by its place in its site.
   std::int64_t request = 0;
   std::int64_t number = 0;
-  std::int64_t work = -1;  // equal for the calls of one request or job; -1: not known
-  bool is_late = false;    // it comes when faults have ended, unless one prolongs their period
+  std::int64_t work = -1;      // equal for the calls of one request or job; -1: not known
+  bool is_late = false;        // it comes when faults have ended, unless one prolongs their period
+  bool awaits_commit = false;  // it is within a transaction
 };
 
 struct SeenSite {
