@@ -244,6 +244,8 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" grocer 45
   ((!is_large)) || tests/traces/compose/aimed "$build" cinema 45
   ((!is_large)) || tests/traces/compose/aimed "$build" rentals 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" courses 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" records 45
 }
 
 rows() {
