@@ -130,9 +130,18 @@ TEST_F(Aims, AStatementIsStruckWhereItCommitsAndNotWithinATransaction) {
   EXPECT_EQ(requests_of(aim_to("lose the request", seen)), (Requests{1, 2}));
 }
 
-TEST_F(Aims, APaymentTimesOutAsEarlyAsItsAnswerIsLost) {
-  const aim::SeenSite seen = site("POST /v1/refunds", 1);
-  EXPECT_EQ(aim_to("hold the answer long", seen).rank, aim_to("lose the answer", seen).rank);
+TEST_F(Aims, OneEarlyRunLetsTheLastCallOfEachOutsideWriteTimeOut) {
+  const aim::Seen seen{
+      .sites = {site("POST /hold", 8, kClients, kShop), site("charge", 8), site("refund", 2)},
+      .struck_us = {}};
+  const aim::Aim aim = aim::aims_at_lasting_states(seen, targets_).back();
+  EXPECT_EQ(aim.rank, 0);
+  EXPECT_EQ(requests_of(aim), (Requests{8, 2}));
+  for (const faults::Fault& fault : aim.faults) {
+    EXPECT_EQ(fault.effect, faults::CallEffect::hold);
+    EXPECT_EQ(fault.at_call.value_or(faults::AtCall()).moment, faults::CallMoment::answer);
+    EXPECT_GT(fault.for_ms, 10'000);
+  }
 }
 
 TEST_F(Aims, LateClientsReturnBetweenTheEndOfALeaseAndItsPayment) {

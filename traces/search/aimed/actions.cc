@@ -16,10 +16,9 @@ constexpr std::int64_t kAtOnce_ms = 1;
 constexpr std::int64_t kDown_ms = 1000;
 constexpr std::int64_t kClockStep_ms = 30'000;
 
-// A lost answer makes a caller repeat what has been done. So does one that is held beyond its time
-// limit, which programs often handle in another place. A held answer also makes what the caller has
-// read stale. A held request arrives after its own retry. A callee that is cut off fails the
-// retries too.
+// A lost answer makes a caller repeat what has been done. A held answer makes what it has read
+// stale. A held request arrives after its own retry. A callee that is cut off fails the retries
+// too.
 // clang-format off
 constexpr std::array kActions{
     Action{"lose the answer",                  {0, 1, 5, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kAtOnce_ms, CallEffect::lose},
@@ -33,7 +32,7 @@ constexpr std::array kActions{
     Action{"repeat while it is served",        {6, 5, kNot, kNot}, 3, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat_elsewhere, true},
     Action{"repeat after the answer",          {6, 2, kNot, kNot}, 3, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::repeat},
     Action{"hold the answer briefly",          {1, 4, 1, 6},       8, CallMoment::answer,  Kind::call_error, On::call,   kBrief_ms,  CallEffect::hold},
-    Action{"hold the answer long",             {0, 4, 2, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
+    Action{"hold the answer long",             {2, 4, 2, 7},       2, CallMoment::answer,  Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
     Action{"hold the request briefly",         {4, 4, 6, 8},       6, CallMoment::request, Kind::call_error, On::call,   kBrief_ms,  CallEffect::hold},
     Action{"hold the request long",            {2, 3, 7, 8},       4, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
     Action{"lose the request",                 {4, 5, 6, 7},       2, CallMoment::request, Kind::call_error, On::call,   kAtOnce_ms, CallEffect::lose},

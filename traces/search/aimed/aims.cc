@@ -234,12 +234,13 @@ std::optional<Aim> longest_outage_after(const Aim& tried, const Targets& targets
                      targets.rank_of_a_rung);
 }
 
-// A caller that gives up on a held answer never acts on it. If several answers were held, shorter
-// holds may still let some of their requests meet.
+// A caller that gives up on a held answer never acts on it. If several answers of a site were held,
+// shorter holds may still let some of their requests meet.
 std::vector<Aim> races_within_time_limit(const Aim& tried, const SeenSite& seen,
                                          const Targets& targets) {
-  const auto holds_answer = [](const faults::Fault& it) {
-    return it.effect == CallEffect::hold && it.at_call && it.at_call->moment == CallMoment::answer;
+  const auto holds_answer = [&](const faults::Fault& it) {
+    return it.effect == CallEffect::hold && it.at_call &&
+           it.at_call->moment == CallMoment::answer && it.at_call->operation == seen.site.operation;
   };
   const std::int64_t length_ms = time_limit_ms(tried, seen, targets) * 9 / 10;
   if (tried.faults.size() < 2 || !std::ranges::all_of(tried.faults, holds_answer) ||

@@ -112,6 +112,30 @@ void add_outages(const Seen& seen, const Targets& targets, std::vector<Aim>& aim
   }
 }
 
+// Programs often handle a timeout apart from a lost connection. Long delays are slow to get their
+// turn, so this one run has one at each write to another service. It strikes the last call of each
+// site, on which the fewest others depend.
+void add_timeouts(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
+  Action hold = hold_for(kLong_ms);
+  hold.moment = faults::CallMoment::answer;
+  Aim aim{.site = {}, .what = "let each kind of outside write time out", .faults = {}};
+  for (const SeenSite& site : seen.sites) {
+    const auto last = std::find_if(site.calls.rbegin(), site.calls.rend(), [](const SeenCall& it) {
+      return !it.is_late && it.took_us >= 0;
+    });
+    if (is_to_outside_service(site, targets) && site.access == Access::write &&
+        is_allowed(hold, site, targets) && last != site.calls.rend()) {
+      aim.site = aim.faults.empty() ? site.site : aim.site;
+      aim.faults.push_back(
+          fault_of(hold, site, static_cast<std::size_t>(site.calls.rend() - last) - 1, targets));
+    }
+  }
+  if (aim.faults.size() > 1) {  // otherwise it is the usual aim of that site
+    aims.push_back(among_races(std::move(aim), 0));
+    aims.back().until_us = INT64_MAX;
+  }
+}
+
 }  // namespace
 
 std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets) {
@@ -120,6 +144,7 @@ std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets
   std::ranges::move(standing_workers(seen, targets), std::back_inserter(aims));
   add_late_events_without_polls(seen, targets, aims);
   add_outages(seen, targets, aims);
+  add_timeouts(seen, targets, aims);
   return aims;
 }
 

@@ -1,5 +1,6 @@
 // Aims that put a part of the system into a bad state for long: a replica lags, a worker stands
-// still, or a service is out of reach. One such fault meets many requests.
+// still, a service is out of reach, or other services answer too late. One such aim meets many
+// requests.
 #pragma once
 
 #include <vector>
