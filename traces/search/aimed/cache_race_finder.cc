@@ -41,6 +41,7 @@ class CacheRaceFinder {
   std::vector<SeenRace> find() {
     for (const auto& [site, cache] : caches_) {
       add_early_invalidation(cache);
+      add_early_invalidations_of_other_keys(cache);
       add_late_fill(cache);
     }
     return races_;
@@ -99,6 +100,34 @@ class CacheRaceFinder {
       }
       add(SeenRace::Kind::early_invalidation, *commit, reader);
       return;
+    }
+  }
+
+  // The last invalidation of the run may be of a key that nobody reads afterwards. For any key only
+  // its last one matters, because that would remove what an earlier race has left.
+  void add_early_invalidations_of_other_keys(const Cache& cache) {
+    constexpr std::size_t kMostRaces = 3;
+    const std::size_t most = races_.size() + kMostRaces;
+    Names invalidated_later;
+    for (const PlacedCall& write : redis_writes_ | std::views::reverse) {
+      const Names& keys = run_.call_of(write).request.writes;
+      if (!have_one_in_common(keys, cache.keys) || have_one_in_common(keys, invalidated_later)) {
+        continue;
+      }
+      const bool is_last_of_run = invalidated_later.empty();
+      invalidated_later.insert(keys.begin(), keys.end());
+      const std::optional<PlacedCall> commit = commit_after(write, cache.tables);
+      if (is_last_of_run || !commit || races_.size() == most) {
+        continue;
+      }
+      const auto read = std::ranges::find_if(run_.all(), [&](const PlacedCall& it) {
+        const calls::Call& call = run_.call_of(it);
+        return it.call > commit->call && is_at_redis(call) &&
+               have_one_in_common(call.request.reads, keys);
+      });
+      if (read != run_.all().end()) {
+        add(SeenRace::Kind::early_invalidation, *commit, run_.root_of(*read));
+      }
     }
   }
 
