@@ -246,6 +246,7 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" rentals 45
   ((!is_large)) || tests/traces/compose/aimed "$build" courses 45
   ((!is_large)) || tests/traces/compose/aimed "$build" records 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" florist 45
 }
 
 rows() {
