@@ -1,6 +1,7 @@
 #include "properties/universe/scenario.h"
 
 #include "faults/nearest.h"
+#include "properties/universe/lasting_states.h"
 #include "properties/universe/game_json.h"
 #include "properties/universe/scene_json.h"
 #include "properties/universe/shipped_scenarios.h"
@@ -395,6 +396,11 @@ Scenario load_scenario(const std::string& name_or_file) {
   const bool file = name_or_file.find('/') != std::string::npos || name_or_file.ends_with(".json");
   if (file) {
     return scenario_from_json(faults::read_json_file(name_or_file), name_or_file);
+  }
+  if (!shipped_scenarios().contains(name_or_file)) {
+    if (std::optional<Scenario> scene = shipped_scene_in_state(name_or_file)) {
+      return std::move(*scene);
+    }
   }
   return scenario_from_json(rpc::parse(shipped_text(name_or_file, "--scenario")),
                             name_or_file + ".json");

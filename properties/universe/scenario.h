@@ -39,6 +39,7 @@ struct Scene {
   std::int64_t drill_at_s = 0;
   // The scenario's own faults strike at random, so the search gives it new seeds and no aims.
   bool is_random = false;
+  std::string state;  // the lasting state that its scenario has been put into; empty: none
 };
 
 struct Scenario {
@@ -150,8 +151,8 @@ void put_unless(faults::Json& json, const char* name, const Value& value,
 // With every field, also those that have their default.
 faults::Json to_json(const Scenario& scenario);
 
-// `name_or_file`: a shipped scenario, or a path (anything with a '/' or ending in
-// ".json"). Errors: faults::InputError; an unknown name lists the known ones.
+// `name_or_file`: a shipped scenario, a shipped scene in a lasting state, or a path (anything with
+// a '/' or ending in ".json"). Errors: faults::InputError; an unknown name lists the known ones.
 Scenario load_scenario(const std::string& name_or_file);
 
 }  // namespace properties

@@ -16,6 +16,7 @@ Scene scene_from_json(const faults::Json& json, const std::string& where,
   scene.aim_from_s = fields.integer_or("aim_from_s", 0, 0, faults::kDay_ms / 1000);
   scene.drill_at_s = fields.integer_or("drill_at_s", 0, 0, faults::kDay_ms / 1000);
   scene.is_random = fields.boolean_or("random", false);
+  scene.state = fields.text_or("state", "");
   const auto* const name = std::ranges::find(lottery::kDrillNames, fields.text_or("drill", "none"));
   if (name == lottery::kDrillNames.end()) {
     fields.fail("drill", "none, refunds, restore, many_restores, contract or old_records");
@@ -41,11 +42,13 @@ Scene scene_from_json(const faults::Json& json, const std::string& where,
 }
 
 faults::Json to_json(const Scene& scene) {
-  return {{"aim_from_s", scene.aim_from_s},
-          {"drill", lottery::kDrillNames.at(static_cast<std::size_t>(scene.drill))},
-          {"drill_at_s", scene.drill_at_s},
-          {"random", scene.is_random},
-          {"workload", scene.workload}};
+  faults::Json json{{"aim_from_s", scene.aim_from_s},
+                    {"drill", lottery::kDrillNames.at(static_cast<std::size_t>(scene.drill))},
+                    {"drill_at_s", scene.drill_at_s},
+                    {"random", scene.is_random},
+                    {"workload", scene.workload}};
+  put_unless(json, "state", scene.state, "");
+  return json;
 }
 
 }  // namespace properties

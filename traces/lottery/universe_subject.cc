@@ -73,12 +73,13 @@ fuzz::Result run_forks(Recipe recipe, const fuzz::Task& task) {
 
 // Only the faults of the search count for it, not the scenario's own.
 runs::PlayedSeed run_aimed(const properties::Scenario& scene, const fuzz::Task& task,
-                       const faults::Plan& aimed) {
+                           const faults::Plan& aimed) {
   const Recipe recipe = aimed_recipe(scene, task.seed, aimed);
   const aim::Targets targets = targets_of(scene, Sites::all);
-  Played played = play(recipe, {.heeds_interrupts = false,
-                                .targets = &targets,
-                                .sees_until = simnet::Time(std::chrono::seconds(recipe.scenario.duration_s))});
+  Played played =
+      play(recipe, {.heeds_interrupts = false,
+                    .targets = &targets,
+                    .sees_until = simnet::Time(std::chrono::seconds(recipe.scenario.duration_s))});
   const std::vector<std::int64_t> struck_us = std::exchange(played.seen.struck_us, {});
   const std::vector<faults::Outcome> outcomes = std::exchange(played.seen.outcomes, {});
   for (std::size_t i = 0; i < struck_us.size(); ++i) {
@@ -105,8 +106,11 @@ traces::Trace drawn_trace(const Recipe& recipe) {
 }  // namespace
 
 commands::Counted counted_of(const Report& report) {
-  commands::Counted counted{report.events, traces::microseconds(report.end), report.faults,
-                            {report.probes.begin(), report.probes.end()}, {},
+  commands::Counted counted{report.events,
+                            traces::microseconds(report.end),
+                            report.faults,
+                            {report.probes.begin(), report.probes.end()},
+                            {},
                             checkpoints_of(report)};
   for (const properties::PropertyResult& each : report.properties) {
     if (!each.violations.empty()) {
@@ -156,7 +160,9 @@ Universes::Universes(std::vector<RunOptions> scenarios) : scenarios_(std::move(s
   fuzz::Aiming aiming{.scenes = {}, .is_beside_seeds = true};
   for (std::size_t i = 0; i < scenarios_.size(); ++i) {
     for (properties::Scenario& scene : scenes_of(scenarios_[i].scenario)) {
-      aiming.scenes.emplace_back(targets_of(scene, Sites::all)).scenario = i;
+      const bool is_in_state = scene.scene && !scene.scene->state.empty();
+      aiming.scenes.emplace_back(targets_of(scene, is_in_state ? Sites::of_money : Sites::all))
+          .scenario = i;
       scenes_.push_back(std::move(scene));
     }
   }

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "properties/universe/lasting_states.h"
 #include "properties/universe/shipped_scenarios.h"
-#include "system/bank/troubles.h"
 #include "traces/lottery/aim/targets.h"
 #include "traces/search/aimed/aims.h"
 
@@ -20,33 +20,11 @@ std::vector<properties::Scenario> shipped_scenes() {
   return scenes;
 }
 
-std::vector<properties::Scenario> with_silent_variant(const properties::Scenario& scene) {
-  constexpr std::int64_t kLag_ms = 30'000;
-  const bool is_silent =
-      std::ranges::count(scene.moods, bank::kEventLost.setting, &properties::Mood::setting) != 0;
-  if (!scene.scene || scene.drill() == lottery::DrillKind::old_records || is_silent) {
-    return {scene};
-  }
-  properties::Scenario silent = scene;
-  silent.name += "_silent";
-  if (scene.size.payments) {
-    silent.moods.push_back({"payments", std::string(bank::kEventLost.setting), 1'000'000});
-    silent.moods.push_back({"payments", std::string(bank::kListLag), kLag_ms});
-    for (const char* const page :
-         {"cashier.movements_per_page", "cashier.objects_per_page", "ledger.matters_per_read"}) {
-      silent.thresholds.emplace(page, 2);
-    }
-  } else {
-    silent.moods.push_back({"bank", "bank.settlement_lag_ms", kLag_ms});
-  }
-  return {silent, scene};
-}
-
 std::vector<properties::Scenario> scenes_of(const properties::Scenario& scenario) {
-  std::vector<properties::Scenario> all;
-  for (const properties::Scenario& scene :
-       scenario.is_mixed ? shipped_scenes() : std::vector{scenario}) {
-    std::ranges::move(with_silent_variant(scene), std::back_inserter(all));
+  std::vector<properties::Scenario> all =
+      scenario.is_mixed ? shipped_scenes() : std::vector{scenario};
+  for (const properties::Scenario& scene : std::vector(all)) {
+    std::ranges::move(properties::in_lasting_states(scene), std::back_inserter(all));
   }
   for (properties::Scenario& scene : all) {
     scene.judges_outcomes_only = scenario.judges_outcomes_only;

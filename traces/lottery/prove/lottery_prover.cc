@@ -104,7 +104,7 @@ class LotteryProver final : public commands::Prover {
     }
     std::vector<commands::FaultSpace> spaces;
     for (const properties::Scenario& scene : chosen) {
-      for (const properties::Scenario& variant : with_silent_variant(scene)) {
+      for (const properties::Scenario& variant : scenes_of(scene)) {
         spaces.push_back(scene_space_of(system_, variant, how.seed));
       }
     }

@@ -1,6 +1,7 @@
 #include "traces/lottery/prove/scene_space.h"
 
 #include "properties/catalogue.h"
+#include "properties/universe/lasting_states.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
 #include "traces/lottery/trace_of.h"
@@ -23,10 +24,14 @@ commands::FaultSpace scene_space_of(const runs::System& system, const properties
       fmt::format("All {} properties, as in `run`.", properties::property_rows().size())};
   space.scope.real = {"All servers: edge, app, worker, Raft, ledger, SQLite, bank and auditor."};
   space.scope.modelled = {"The buyers' browsers, and the staff."};
+  const std::string state = scene.scene ? scene.scene->state : "";
+  const Sites sites =
+      state.empty() || state == properties::kSilentState ? Sites::of_money : Sites::of_banks;
   space.scope.left_out = {"calls that are not about money",
-                          "in pairs, all calls but those to the bank and the provider"};
+                          "in pairs, and in each lasting state but `silent`, all calls but those "
+                          "to the bank and the provider"};
   space.calls =
-      search::calls_of(system, std::make_shared<aim::Targets>(targets_of(scene, Sites::of_money)),
+      search::calls_of(system, std::make_shared<aim::Targets>(targets_of(scene, sites)),
                        std::make_shared<aim::Targets>(targets_of(scene, Sites::of_banks)));
   return space;
 }

@@ -1,0 +1,23 @@
+// A lasting state, such as an outage of the bank, holds for much of a scene. Some code runs only in
+// such a state, and a single fault does not bring it about. lasting_states.cc has the table.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "properties/universe/scenario.h"
+
+namespace properties {
+
+// In it, the bank or provider tells nothing unasked.
+inline constexpr std::string_view kSilentState = "silent";
+
+// The scene in each state, with names such as "refund_outage". Empty: it is no scene, is in a state
+// already, has random faults, or has a ledger that never starts.
+std::vector<Scenario> in_lasting_states(const Scenario& scene);
+
+// The shipped scene in the state that this name says. Null: there is none.
+std::optional<Scenario> shipped_scene_in_state(const std::string& name);
+
+}  // namespace properties
