@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <numeric>
 #include <tuple>
 #include <utility>
 
@@ -73,15 +72,19 @@ Planned Planner::planned(std::size_t path, faults::Plan plan) const {
           .scene = scene};
 }
 
-std::vector<std::size_t> Planner::by_rank() const {
-  std::vector<std::size_t> order(entries_.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::vector<int> ranks;
-  ranks.reserve(entries_.size());
-  for (const Entry& entry : entries_) {
-    ranks.push_back(entry.aim.rank - (fruitful_.contains(entry.aim.what) ? 1 : 0));
+std::vector<std::size_t> Planner::by_rank(std::optional<std::size_t> scene) const {
+  std::vector<std::size_t> order;
+  std::vector<int> ranks(entries_.size());
+  for (std::size_t i = 0; i < entries_.size(); ++i) {
+    if (const Entry& entry = entries_[i]; !scene || paths_[entry.path].scene == *scene) {
+      order.push_back(i);
+      ranks[i] = entry.aim.rank + rank_for_repetition(entry) -
+                 (fruitful_.contains(entry.aim.what) ? 1 : 0);
+    }
   }
-  const auto key = [&](std::size_t i) { return std::tuple(ranks[i], !entries_[i].aim.is_race, i); };
+  const auto key = [&](std::size_t i) {
+    return std::tuple(ranks[i], !entries_[i].aim.is_race, uses_[entries_[i].close_kin], i);
+  };
   std::ranges::sort(order, {}, key);
   std::map<std::pair<std::size_t, std::string>, int> earlier;  // by path and kind
   for (const std::size_t i : order) {
@@ -127,6 +130,27 @@ Planner::Run Planner::run_alone(const std::vector<std::size_t>& order) {
   }
   entries_[*index].state = State::planned;
   return {.path = entries_[*index].path, .entries = {*index}, .plan = {}};
+}
+
+// Of the next scene that has aims left. It has no entries if there is none.
+Planner::Run Planner::next_run() {
+  for (std::size_t tries = 0; tries < scenes_.size(); ++tries) {
+    const std::vector<std::size_t> order = by_rank(turn_++ % scenes_.size());
+    Run run = pack(order);
+    if (run.entries.empty()) {
+      run = run_alone(order);
+    }
+    for (const std::size_t index : run.entries) {
+      if (const Entry& entry = entries_[index]; entry.kin != 0) {
+        ++uses_[entry.kin];
+        ++uses_[entry.close_kin];
+      }
+    }
+    if (!run.entries.empty()) {
+      return run;
+    }
+  }
+  return {};
 }
 
 void Planner::make_plan(Run& run) const {
@@ -179,12 +203,8 @@ std::vector<Planned> Planner::next_round() {
   }
   const bool is_calm = !round_.empty();
   const std::uint64_t random = random_scenes_.empty() ? 0 : size / kRunsPerRandomRun;
-  for (const std::vector<std::size_t> order = by_rank();
-       !is_calm && round_.size() + random < size;) {
-    Run run = pack(order);
-    if (run.entries.empty()) {
-      run = run_alone(order);
-    }
+  while (!is_calm && round_.size() + random < size) {
+    Run run = next_run();
     if (run.entries.empty()) {
       break;
     }
@@ -350,17 +370,19 @@ std::vector<Aim> Planner::own_share_of(std::vector<Aim> aims) {
   return own;
 }
 
-// An aim counts less for each scene that has it already, and less again if the call had the same
+// An aim counts less if some scene has been given it, and less again if the call had the same
 // outcome there.
-int Planner::rank_for_repetition(const Aim& aim, const Targets& targets) {
+int Planner::rank_for_repetition(const Entry& entry) const {
   constexpr int kMost = 4;
-  if (!targets.is_small) {
-    return 0;
+  return std::min(uses_[entry.kin], 1) + std::min(2 * uses_[entry.close_kin], kMost);
+}
+
+std::size_t Planner::kinship_of(const std::string& words) {
+  const auto [known, is_new] = kinships_.emplace(words, uses_.size());
+  if (is_new) {
+    uses_.push_back(0);
   }
-  const std::string words = words_of(aim, targets);
-  const int at_all = repetitions_[{words, ""}]++;
-  const int with_outcome = repetitions_[{words, aim.outcome}]++;
-  return std::min(at_all, 1) + std::min(2 * with_outcome, kMost);
+  return known->second;
 }
 
 void Planner::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
@@ -368,8 +390,13 @@ void Planner::add(std::vector<Aim> aims, std::size_t path, int more_rank) {
     if (steps_a_clock(aim.faults) && steps_a_clock(paths_[path].faults)) {
       continue;
     }
-    aim.rank += more_rank + rank_for_repetition(aim, targets_of(path));
-    entries_.push_back({.aim = std::move(aim), .path = path});
+    aim.rank += more_rank;
+    Entry& entry = entries_.emplace_back(Entry{.aim = std::move(aim), .path = path});
+    if (targets_of(path).is_small) {
+      const std::string words = words_of(entry.aim, targets_of(path));
+      entry.kin = kinship_of(words);
+      entry.close_kin = kinship_of(words + "\n" + entry.aim.outcome);
+    }
   }
 }
 
@@ -390,7 +417,7 @@ Coverage Planner::counts() const {
 
 Coverage Planner::coverage() const {
   Coverage coverage = counts();
-  for (const std::size_t index : by_rank()) {
+  for (const std::size_t index : by_rank(std::nullopt)) {
     const Entry& entry = entries_[index];
     if (entry.is_tried) {
       continue;

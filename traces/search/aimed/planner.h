@@ -16,9 +16,9 @@
 //
 // Races (races.h) share a run only with each other, so that what they find needs no other fault.
 //
-// A system may have several scenes. Their aims are tried in one order, in which an aim counts less
-// if another scene has it already. Scenes with random faults get new seeds instead of aims, as long
-// as the others have aims left.
+// A system may have several scenes, which take turns. In small ones an aim counts less for each
+// scene that has been given it already, so different scenes begin with different aims. Scenes with
+// random faults get new seeds instead of aims, as long as the others have aims left.
 #pragma once
 
 #include <cstdint>
@@ -87,6 +87,9 @@ class Planner {
     bool is_tried = false;                                    // it has taken effect in some run
     bool has_missed = false;                                  // in some run
     faults::Outcome outcome = faults::Outcome::never_struck;  // of its latest run
+    // In a small scene: indices in `uses_`, of its words, and of these with its outcome.
+    std::size_t kin = 0;
+    std::size_t close_kin = 0;
   };
   struct Run {
     std::size_t path = 0;
@@ -96,8 +99,10 @@ class Planner {
 
   const Targets& targets_of(std::size_t path) const { return scenes_[paths_[path].scene]; }
   Planned planned(std::size_t path, faults::Plan plan) const;
-  int rank_for_repetition(const Aim& aim, const Targets& targets);
-  std::vector<std::size_t> by_rank() const;
+  int rank_for_repetition(const Entry& entry) const;
+  // `scene`: null for all.
+  std::vector<std::size_t> by_rank(std::optional<std::size_t> scene) const;
+  Run next_run();
   Run pack(const std::vector<std::size_t>& order);
   Run run_alone(const std::vector<std::size_t>& order);
   void make_plan(Run& run) const;
@@ -111,6 +116,7 @@ class Planner {
   std::size_t path_to(const SeenSite& site, const Run& run, const Seen& seen);
   bool has_tried_elsewhere(const Entry& entry) const;
   std::vector<Aim> own_share_of(std::vector<Aim> aims);
+  std::size_t kinship_of(const std::string& words);
   void add(std::vector<Aim> aims, std::size_t path, int more_rank);
 
   const std::span<const Targets> scenes_;
@@ -120,9 +126,11 @@ class Planner {
   std::vector<std::size_t> random_scenes_;
   std::uint64_t random_runs_ = 0;  // beyond those of the first paths
   std::vector<Entry> entries_;
-  std::vector<std::set<Site>> operations_;  // of each scene: the sites, without `serving`
-  std::map<std::pair<std::string, std::string>, int> repetitions_;  // of aims: words, outcome
-  std::set<std::string> races_;                                     // in words
+  std::vector<std::set<Site>> operations_;       // of each scene: the sites, without `serving`
+  std::map<std::string, std::size_t> kinships_;  // indices in `uses_`
+  std::vector<int> uses_{0};        // how often such aims were planned; the first stays 0
+  std::size_t turn_ = 0;            // the scene that gets the next run
+  std::set<std::string> races_;     // in words
   std::set<std::string> fruitful_;  // kinds of aims (Aim::what) that have led to a new effect
   std::vector<Run> round_;
   std::uint64_t sites_ = 0;
