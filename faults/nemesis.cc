@@ -114,8 +114,8 @@ void Nemesis::strike_at_trigger(std::size_t index) {
   }
 }
 
-// A call_error must act before the bytes leave. All other faults are a later event, because the
-// sender is in the middle of a task.
+// A call_error must act before the bytes leave, and a power cut before the disk call. All other
+// faults are a later event, because the sender is in the middle of a task.
 void Nemesis::passes(const PassingCall& call) {
   if (triggers_ == nullptr) {
     return;
@@ -128,10 +128,13 @@ void Nemesis::passes(const PassingCall& call) {
   }
   for (const std::size_t index : triggers_->due_at(call)) {
     const Fault& fault = acts_[index];
-    if (!strikes_one_call(fault)) {
+    if (call.is_to_disk && fault.kind == Kind::power_cut && fault.at_call->after_us == 0) {
+      strike_at_call(index, call);
+    } else if (!strikes_one_call(fault)) {
       world_.at(world_.now() + std::chrono::microseconds(fault.at_call->after_us),
                 [this, index, call] { strike_at_call(index, call); });
-    } else if (!(repeats(fault) || answers_with_error(fault)) || !call.request.empty()) {
+    } else if (!call.is_to_disk &&
+               (!(repeats(fault) || answers_with_error(fault)) || !call.request.empty())) {
       strike_at_call(index, call);
     }
   }

@@ -30,6 +30,7 @@ struct PassingCall {
   bool is_to_provider = false;        // whose gateway keeps a request that outlasts its connection
   std::int64_t request_number = 0;    // as AtCall::request
   std::vector<std::string> writes = {};  // of a COMMIT: the tables that its transaction has changed
+  bool is_to_disk = false;  // a sync, whose caller and callee are its machine. It has no answer
 };
 
 // Whether the call counts for AtCall::number.

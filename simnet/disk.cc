@@ -255,6 +255,9 @@ DiskStatus Disk::begin_call() {
 }
 
 DiskStatus Disk::begin_io(std::string_view call, std::string_view file) {
+  if (before_sync_ && call == "sync" && powered_ && !cut_ && !observed_) {
+    before_sync_(file);
+  }
   const DiskStatus status = begin_call();
   if (status != DiskStatus::ok || !faulty()) {
     return status;

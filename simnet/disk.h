@@ -128,6 +128,11 @@ class Disk {
   void on_drop(std::function<void(std::string_view file)> watcher) {
     on_drop_ = std::move(watcher);
   }
+  // Called before each sync of the process, with "/" for the directory. It may use the functions for
+  // checkers and cut_power_after(), which then counts that sync. May be empty.
+  void before_syncs(std::function<void(std::string_view file)> watcher) {
+    before_sync_ = std::move(watcher);
+  }
 
  private:
   friend class DiskHandle;
@@ -188,6 +193,7 @@ class Disk {
   DiskOptions options_;
   DiskHooks hooks_;
   std::function<void(std::string_view)> on_drop_;
+  std::function<void(std::string_view)> before_sync_;
   std::function<bool(std::string_view)> keeps_content_;
   DiskFaults faults_;
   DiskStats stats_;

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "system/probe/threshold.h"
 #include "tests/traces/program.h"
 #include "traces/lottery/aim/targets.h"
 #include "traces/search/aimed/aims.h"
@@ -76,6 +77,72 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       EXPECT_EQ(report.cost.log_entries, 0U) << name;
     }
   }
+}
+
+TEST(Scenes, EachLastingStateHoldsAndIsReached) {
+  const std::map<std::string, std::string> probes{
+      {"refund_outage", "cashier.outcome_unknown"},
+      {"payout_bank_outage", "bank.overloaded"},
+      {"purchase_bank_backlog", "bank.too_many_calls"},
+      {"purchase_bank_pending", "bank.moved_money_and_answered_an_error"},
+      {"payout_bank_forgotten", "bank.moved_money_and_was_mute"},
+      {"payout_provider_forgotten", "cashier.outcome_unknown"}};
+  for (const auto& [name, probe] : probes) {
+    const properties::Report report = play_scene(name).report;
+    EXPECT_EQ(report.verdict, properties::Verdict::holds) << name;
+    EXPECT_GT(report.probes.at(probe), 0U) << name << ": " << probe;
+  }
+  EXPECT_EQ(properties::load_scenario("refund_smallest").thresholds.size(),
+            probe::thresholds().size());
+}
+
+TEST(Scenes, ASceneInAStateGetsNoFurtherOne) {
+  EXPECT_EQ(cli::scenes_of(properties::load_scenario("refund")).size(), 7U);
+  // Reading a scenario also checks the names of its settings.
+  for (const properties::Scenario& scene : cli::scenes_of(properties::load_scenario("mixed"))) {
+    if (!scene.scene.value_or(properties::Scene()).state.empty()) {
+      const properties::Scenario read = properties::scenario_from_json(to_json(scene), scene.name);
+      EXPECT_EQ(cli::scenes_of(read).size(), 1U) << scene.name;
+    }
+  }
+  for (const char* const name : {"refund_silent_outage", "tiny_outage", "refund_flood"}) {
+    cli_test::expect_refused({"run", "--scenario", name}, "there is no scenario");
+  }
+}
+
+TEST(Scenes, APowerCutStrikesAtASyncAndInTheNextDiskCall) {
+  const cli::Played calm = play_scene("purchase_bank");
+  const auto sync = std::ranges::find_if(calm.seen.sites, [](const aim::SeenSite& it) {
+    return it.access == aim::Access::sync && it.site.operation.ends_with("after record_charge");
+  });
+  ASSERT_NE(sync, calm.seen.sites.end());
+  for (const char* const what : {"cut the power in", "cut the power in the call after"}) {
+    const cli::Played played =
+        play_scene("purchase_bank", plan_of("purchase_bank", sync->site.operation, what));
+    EXPECT_EQ(played.report.verdict, properties::Verdict::holds) << what;
+    EXPECT_EQ(played.seen.struck_us.at(0), sync->calls.front().at_us) << what;
+    EXPECT_EQ(played.seen.outcomes.at(0), faults::Outcome::took_effect) << what;
+  }
+}
+
+TEST(Scenes, TheyTakeTurnsAndBeginWithDifferentAims) {
+  const aim::Targets targets =
+      cli::targets_of(properties::load_scenario("refund"), cli::Sites::all);
+  const std::vector scenes(4, targets);
+  const aim::Seen seen = play_scene("refund").seen;
+  aim::Planner search(scenes, {});
+  ASSERT_EQ(search.next_round().size(), scenes.size());
+  for (std::size_t run = 0; run < scenes.size(); ++run) {
+    search.learn(run, seen);
+  }
+  std::vector<std::size_t> turns;
+  std::set<std::string> plans;
+  for (const aim::Planned& run : search.next_round()) {
+    turns.push_back(run.scene);
+    plans.insert(to_json(run.plan).dump());
+  }
+  EXPECT_EQ(turns, (std::vector<std::size_t>{0, 1, 2, 3}));
+  EXPECT_EQ(plans.size(), scenes.size());
 }
 
 TEST(Scenes, WatchingTheCallsChangesNoDigest) {
@@ -161,7 +228,7 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
   const auto campaign = [&] {
     const Ended ended =
         run_drawproof({"fuzz", "--scenario", "purchase_bank", "--search", "aimed", "--seed-base",
-                       "7", "--runs", "12", "--repeat", "30", "--jobs", "1", "--json", "--db",
+                       "7", "--runs", "24", "--repeat", "30", "--jobs", "1", "--json", "--db",
                        folder.path() + "/c.db", "--findings", folder.path()});
     EXPECT_EQ(ended.code, 0) << ended.err;
     EXPECT_GT(std::stoi(cli_test::after(ended.err, "Runs           ")), 0) << ended.err;
@@ -169,7 +236,7 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
   };
   const faults::Json first = campaign();
   EXPECT_GT(first.at("tried").get<int>(), 10);
-  EXPECT_NE(first.at("left").dump().find("purchase_bank_silent, seed 7, "), std::string::npos);
+  EXPECT_NE(first.at("left").dump().find("purchase_bank_silent, seed 8, "), std::string::npos);
   EXPECT_GT(campaign().at("tried").get<int>(), first.at("tried").get<int>());
 }
 

@@ -14,7 +14,7 @@ Played play(const Recipe& recipe, const Playing& how) {
   if (how.targets != nullptr || std::ranges::any_of(recipe.plan.faults, [](const auto& fault) {
         return fault.at_call.has_value();
       })) {
-    watch.emplace(universe);
+    watch.emplace(universe, recipe.scenario);
   }
   universe.replay(recipe.tape);
   if (how.records) {
@@ -36,9 +36,9 @@ Played play(const Recipe& recipe, const Playing& how) {
   if (how.after) {
     how.after(universe);
   }
-  return {std::move(report), universe.host_names(), universe.recording(),
-          watch && how.targets != nullptr ? watch->calls().seen(*how.targets, how.sees_until)
-                                          : aim::Seen()};
+  return {
+      std::move(report), universe.host_names(), universe.recording(),
+      watch && how.targets != nullptr ? watch->seen(*how.targets, how.sees_until) : aim::Seen()};
 }
 
 std::string parting(const Played& a, const Played& b) {

@@ -47,12 +47,25 @@ std::string kind_of_answer(const calls::Answer& answer) {
 
 }  // namespace
 
-CallWatch::CallWatch(properties::Universe& universe)
+CallWatch::CallWatch(properties::Universe& universe, const properties::Scenario& scenario)
     : watch_(universe.world(), redactor_,
              {.calls = {.own_protocols = witness::rpc_decoder,
                         .ports = {lottery::kHttpPort, lottery::kDeskPort, lottery::kLedgerPort}},
-              .kind_of = kind_of_answer}) {
+              .kind_of = kind_of_answer}),
+      syncs_(universe.world(), universe.nemesis(), watch_) {
   watch_.report_to(universe.nemesis(), [] { return false; });
+  for (const lottery::Role role :
+       {lottery::Role::ledger, lottery::Role::bank, lottery::Role::payments}) {
+    for (const std::string& machine : scenario.servers(role)) {
+      syncs_.watch(machine);
+    }
+  }
+}
+
+aim::Seen CallWatch::seen(const aim::Targets& targets, simnet::Time until) const {
+  aim::Seen seen = watch_.seen(targets, until);
+  syncs_.add_sites(targets, until, seen.sites);
+  return seen;
 }
 
 }  // namespace cli

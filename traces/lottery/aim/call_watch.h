@@ -2,21 +2,24 @@
 #pragma once
 
 #include "properties/universe/universe.h"
+#include "traces/search/aimed/sync_points.h"
 #include "traces/search/aimed/watch.h"
 
 namespace cli {
 
-// Calls are those of HTTP and those to the ledger. Messages of Raft are none.
+// Calls are those of HTTP, those to the ledger, and the syncs of ledger, bank and provider.
+// Messages of Raft are none.
 class CallWatch {
  public:
   // REQUIRES: the universe has not run yet, and this outlives it.
-  explicit CallWatch(properties::Universe& universe);
+  CallWatch(properties::Universe& universe, const properties::Scenario& scenario);
 
-  const aim::Watch& calls() const { return watch_; }
+  aim::Seen seen(const aim::Targets& targets, simnet::Time until) const;
 
  private:
   traces::Redactor redactor_;  // a universe has no secrets
   aim::Watch watch_;
+  aim::SyncPoints syncs_;
 };
 
 }  // namespace cli

@@ -96,6 +96,10 @@ std::optional<int> demotion_of(Sites sites, const aim::Service& caller, const ai
   if (caller.name == properties::kDrillHost && callee.name != "app") {
     return std::nullopt;
   }
+  if (seen.access == aim::Access::sync) {
+    const bool counts = sites != Sites::of_banks && is_about_money(seen.site.operation);
+    return counts ? std::optional(callee.is_provider ? kOfFront : kOfLedger) : std::nullopt;
+  }
   if (callee.is_provider) {
     return caller.is_client ? kOfFront : 0;
   }
@@ -107,8 +111,8 @@ std::optional<int> demotion_of(Sites sites, const aim::Service& caller, const ai
 
 std::vector<aim::Service> services_of(const properties::Scenario& scenario) {
   const std::vector<Kind> network{Kind::reset, Kind::partition};
-  const std::vector<Kind> all{Kind::reset,      Kind::partition, Kind::crash,
-                              Kind::power_loss, Kind::pause,     Kind::clock_jump};
+  const std::vector<Kind> all{Kind::reset, Kind::partition,  Kind::crash,    Kind::power_loss,
+                              Kind::pause, Kind::clock_jump, Kind::power_cut};
   std::vector<aim::Service> services;
   for (const Role role : {Role::edge, Role::app, Role::ledger, Role::backoffice, Role::auditor,
                           Role::beacon, Role::bank, Role::payments}) {

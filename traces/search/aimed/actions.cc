@@ -54,6 +54,10 @@ constexpr std::array kEventActions{
     Action{"send each event late",             {1, 1, 1, 1},       0, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
     Action{kOneEventOfEachKindLate,            {0, 0, 0, 0},       1, CallMoment::request, Kind::call_error, On::call,   kLong_ms,   CallEffect::hold},
 };
+constexpr std::array kSyncActions{
+    Action{"cut the power in",                 {2, 2, 2, 2},       1, CallMoment::request, Kind::power_cut,  On::callee, kLong_ms,   CallEffect::lose, false, 0, 1},
+    Action{"cut the power in the call after",  {1, 1, 1, 1},       1, CallMoment::request, Kind::power_cut,  On::callee, kLong_ms,   CallEffect::lose, false, 0, 2},
+};
 // clang-format on
 
 // A provider says that it may deliver an event twice.
@@ -143,6 +147,8 @@ Action hold_for(std::int64_t length_ms) {
 
 std::span<const Action> actions() { return kActions; }
 
+std::span<const Action> sync_actions() { return kSyncActions; }
+
 std::span<const Action> event_actions() { return kEventActions; }
 
 bool is_to_outside_service(const SeenSite& seen, const Targets& targets) {
@@ -227,13 +233,14 @@ faults::Fault fault_of(const Action& action, const SeenSite& seen, std::size_t c
     fault.peers = callee.machines;
   }
   fault.effect = action.effect;
-  fault.value = action.status;
+  fault.value = action.kind == Kind::power_cut ? action.disk_call : action.status;
   if (action.kind == Kind::clock_jump) {
     fault.value = action.length_ms;
   } else {
     fault.for_ms = std::min(action.length_ms, targets.longest_hold.count());
   }
-  fault.variant = action.kind == Kind::power_loss ? faults::kLosesUnsynced : 0;
+  const bool loses_power = action.kind == Kind::power_loss || action.kind == Kind::power_cut;
+  fault.variant = loses_power ? faults::kLosesUnsynced : 0;
   faults::AtCall& at_call = fault.at_call.emplace(at_call_of(seen, call, targets));
   at_call.moment = action.moment;
   at_call.after_us = delay_us(action, seen.calls[call]);

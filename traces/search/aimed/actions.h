@@ -44,7 +44,8 @@ struct Action {
   std::int64_t length_ms;  // of a clock jump: its size
   faults::CallEffect effect = faults::CallEffect::lose;
   bool waits_half_the_call = false;
-  int status = 0;  // of an error that the provider answers with
+  int status = 0;     // of an error that the provider answers with
+  int disk_call = 0;  // of a power cut: 1 strikes the sync, and 2 the next disk call
 };
 
 // For an aim that has its own words and rank. It strikes at the request.
@@ -52,6 +53,8 @@ Action action_of(faults::Kind kind, On on, std::int64_t length_ms);
 Action hold_for(std::int64_t length_ms);
 
 std::span<const Action> actions();
+// Those for a site of Access::sync.
+std::span<const Action> sync_actions();
 
 // The actions for the events of a provider. With `most_calls` 0 an action strikes every event, and
 // otherwise the first event of each kind.

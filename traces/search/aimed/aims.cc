@@ -42,8 +42,9 @@ std::set<std::size_t> all_calls(const Action& action, const SeenSite& seen) {
 }
 
 std::set<std::size_t> every_call_to_strike(const Action& action, const SeenSite& seen) {
-  return seen.access == Access::write ? all_calls(action, seen)
-                                      : first_of_each_outcome(action, seen);
+  return seen.access == Access::write || seen.access == Access::sync
+             ? all_calls(action, seen)
+             : first_of_each_outcome(action, seen);
 }
 
 // How much a call has found. 2: its answer has values. 1: it has none, but the call may have
@@ -177,8 +178,12 @@ std::vector<Aim> all_aims(ChooseCalls choose, const SeenSite& seen, const Target
       }
     }
   };
-  add(actions());
-  add(callee.misbehaviours);
+  if (seen.access == Access::sync) {
+    add(sync_actions());
+  } else {
+    add(actions());
+    add(callee.misbehaviours);
+  }
   return aims;
 }
 

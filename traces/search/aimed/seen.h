@@ -23,7 +23,8 @@ struct Site {
   auto operator<=>(const Site&) const = default;
 };
 
-enum class Access : std::uint8_t { write, read, other, lock };  // lock: of SQLite
+// `lock`: of SQLite. `sync`: of a disk (sync_points.h).
+enum class Access : std::uint8_t { write, read, other, lock, sync };
 
 // Which requests may be sent twice.
 enum class Repeat : std::uint8_t {
