@@ -51,6 +51,13 @@ void make_smallest(Scenario& scene, const std::string& threshold) {
   scene.thresholds.emplace(threshold, probe::thresholds().at(threshold).small.low);
 }
 
+void shorten_pages(Scenario& scene) {
+  for (const char* const page :
+       {"cashier.movements_per_page", "cashier.objects_per_page", "ledger.matters_per_read"}) {
+    scene.thresholds.emplace(page, 2);
+  }
+}
+
 // An event or the next list would otherwise make up for a fault at a call, and no retry would run.
 void fall_silent(Scenario& scene) {
   if (!has_provider(scene)) {
@@ -59,10 +66,7 @@ void fall_silent(Scenario& scene) {
   }
   set(scene, "payments.event_lost_ppm", kAlways_ppm);
   set(scene, "payments.list_lag_ms", kLag_ms);
-  for (const char* const page :
-       {"cashier.movements_per_page", "cashier.objects_per_page", "ledger.matters_per_read"}) {
-    scene.thresholds.emplace(page, 2);
-  }
+  shorten_pages(scene);
 }
 
 // Some of the failed requests are carried out.
@@ -87,17 +91,20 @@ void have_backlog(Scenario& scene) {
     set(scene, "bank.latency_ms", kLatency_ms);
     set(scene, "bank.calls_max", 1);
   }
+  shorten_pages(scene);
   make_smallest(scene, "worker.first_call_limit");
   make_smallest(scene, "worker.jobs_per_round");
   scene.duration_s = std::min(scene.duration_s + kLonger_s, faults::kDay_ms / 1000);
 }
 
-// No answer says how a payment has ended.
+// No answer says how a payment has ended, so the lottery has to keep asking.
 void leave_all_pending(Scenario& scene) {
   constexpr std::int64_t kPending_s = 20;
+  constexpr std::int64_t kOnPage_s = 4;  // so that this time ends while the payment is processing
   if (has_provider(scene)) {
+    scene.confirm_within_s = std::min(scene.confirm_within_s, kOnPage_s);
     set_for(scene, kPending_s,
-            {always(scene, "payments.processing_ppm"), always(scene, "payments.event_late_ppm"),
+            {always(scene, "payments.processing_ppm"), always(scene, "payments.event_lost_ppm"),
              always(scene, "payments.row_late_ppm")});
     return;
   }
