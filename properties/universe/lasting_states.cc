@@ -51,6 +51,26 @@ void make_smallest(Scenario& scene, const std::string& threshold) {
   scene.thresholds.emplace(threshold, probe::thresholds().at(threshold).small.low);
 }
 
+// Each buyer gets two others who do the same a moment later. The seed decides for each of them
+// where and how soon they pay. The clerks of a restore know their buyers, so that scene keeps its
+// own.
+void triple_buyers(Scenario& scene) {
+  constexpr std::int64_t kLater_ms = 70;
+  if (!scene.scene || scene.drill() == lottery::DrillKind::restore) {
+    return;
+  }
+  faults::Json& users = scene.scene->workload.at("users");
+  const faults::Json originals = users;
+  for (const std::int64_t copy : {1, 2}) {
+    for (faults::Json user : originals) {
+      user["user"] = "user-" + std::to_string(++scene.users);
+      user["arrives_ms"] = user.value("arrives_ms", std::int64_t{0}) + (copy * kLater_ms);
+      users.push_back(std::move(user));
+    }
+  }
+  scene.capacity *= 3;
+}
+
 void shorten_pages(Scenario& scene) {
   for (const char* const page :
        {"cashier.movements_per_page", "cashier.objects_per_page", "ledger.matters_per_read"}) {
@@ -69,9 +89,10 @@ void fall_silent(Scenario& scene) {
   shorten_pages(scene);
 }
 
-// Some of the failed requests are carried out.
+// It opens the circuit breakers. Some of the failed requests are carried out.
 void have_outage(Scenario& scene) {
   constexpr std::int64_t kOutage_s = 15;
+  triple_buyers(scene);
   if (has_provider(scene)) {
     set_for(scene, kOutage_s, {always(scene, "payments.gateway_ppm")});
     return;
@@ -85,6 +106,7 @@ void have_outage(Scenario& scene) {
 void have_backlog(Scenario& scene) {
   constexpr std::int64_t kLatency_ms = 3000;
   constexpr std::int64_t kLonger_s = 15;
+  triple_buyers(scene);
   if (has_provider(scene)) {
     set(scene, "payments.slow_ppm", kAlways_ppm);
   } else {
@@ -101,6 +123,7 @@ void have_backlog(Scenario& scene) {
 void leave_all_pending(Scenario& scene) {
   constexpr std::int64_t kPending_s = 20;
   constexpr std::int64_t kOnPage_s = 4;  // so that this time ends while the payment is processing
+  triple_buyers(scene);
   if (has_provider(scene)) {
     scene.confirm_within_s = std::min(scene.confirm_within_s, kOnPage_s);
     set_for(scene, kPending_s,

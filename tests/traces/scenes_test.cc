@@ -81,7 +81,7 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
 
 TEST(Scenes, EachLastingStateHoldsAndIsReached) {
   const std::map<std::string, std::string> probes{
-      {"refund_outage", "cashier.outcome_unknown"},
+      {"refund_outage", "cashier.leaves_the_provider_alone"},
       {"payout_bank_outage", "bank.overloaded"},
       {"purchase_bank_backlog", "bank.too_many_calls"},
       {"purchase_bank_pending", "bank.moved_money_and_answered_an_error"},
