@@ -205,6 +205,23 @@ def audit(): return 2 * (store("GET", "page") == 1), 0)py",
   expect_found("5", {"2 sold", "holds the request of shop → store SET"});
 }
 
+// One lost request does no harm, because the shop tries twice.
+TEST_F(Effects, ACacheMissesItsLastInvalidationAndTheRetry) {
+  add_shop(std::string(kOnSqlite) + R"py(
+socket.create_connection = lambda to, call=socket.create_connection: call(to, 1)
+def look(name):
+    if store("GET", "page") == 0: store("SET", "page", 1 + len(sql("SELECT * FROM seats")))
+def buy(name):
+    sql("INSERT INTO seats VALUES (1)")
+    for attempt in 1, 2:
+        try: return store("SET", "page", 0)
+        except (OSError, ValueError): pass
+def audit(): return 2 * (store("GET", "page") == 1), 0)py",
+           "apart('/look/ann1'); time.sleep(80); apart('/buy/barbara2')");
+  expect_order({"let the cache keep what it has: shop -> store SET", "crash the callee"});
+  expect_found("6", {"2 sold", "2 faults"});
+}
+
 // The first request is sent twice, so the second one is the third call of its site.
 TEST_F(Effects, ARetryDoesNotRenumberTheRequestOfAnotherFault) {
   add_shop("def buy(name): print('serves', name, store('INCR', 'asked'), flush=True)");

@@ -164,7 +164,8 @@ bool matches(const std::vector<std::string>& patterns, const std::string& operat
   });
 }
 
-// A request that is lost after an effect, or a crash between two, leaves work half done.
+// A request that is lost after an effect, or a crash between two, leaves work half done. So does
+// the loss of the first of two commits, if the program ignores the error and makes the second.
 int rank_of(const Action& action, const SeenSite& seen, const Targets& targets) {
   const int rank = rank_by_access(action.ranks, seen, targets);
   if (rank == kNot) {
@@ -174,6 +175,9 @@ int rank_of(const Action& action, const SeenSite& seen, const Targets& targets) 
                              action.moment == CallMoment::request;
   if (loses_request && seen.gap_before != Gap::none) {
     return seen.gap_before >= Gap::between_commits ? 0 : 1;
+  }
+  if (loses_request && seen.gap_after == Gap::between_commits) {
+    return 1;
   }
   if (action.kind == Kind::crash && action.on == On::caller && seen.gap_after != Gap::none) {
     return (seen.gap_after == Gap::at_payment ? 1 : 2) + rank_by_restart(action, seen, targets);

@@ -47,6 +47,26 @@ class CacheRaceFinder {
     return races_;
   }
 
+  std::vector<Place> last_invalidations() const {
+    constexpr std::size_t kMostSites = 2;
+    Names cached;
+    for (const auto& [site, cache] : caches_) {
+      cached.insert(cache.keys.begin(), cache.keys.end());
+    }
+    std::vector<Place> places;
+    for (const PlacedCall& write : redis_writes_ | std::views::reverse) {
+      std::size_t last_for = 0;
+      for (const std::string& key : run_.call_of(write).request.writes) {
+        last_for += cached.erase(key);
+      }
+      if (last_for > 0 && places.size() < kMostSites &&
+          std::ranges::count(places, write.site, &Place::site) == 0) {
+        places.push_back({.site = write.site, .call = write.number});
+      }
+    }
+    return places;
+  }
+
  private:
   void add_fill(const PlacedCall& write) {
     Names tables;
@@ -163,5 +183,9 @@ class CacheRaceFinder {
 }  // namespace
 
 std::vector<SeenRace> find_cache_races(RunCalls& run) { return CacheRaceFinder(run).find(); }
+
+std::vector<Place> find_last_invalidations(RunCalls& run) {
+  return CacheRaceFinder(run).last_invalidations();
+}
 
 }  // namespace aim

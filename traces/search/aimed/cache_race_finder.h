@@ -13,4 +13,7 @@ namespace aim {
 
 std::vector<SeenRace> find_cache_races(RunCalls& run);
 
+// For a few sites, the last invalidation that no later one of the same key would make up for.
+std::vector<Place> find_last_invalidations(RunCalls& run);
+
 }  // namespace aim

@@ -142,15 +142,18 @@ class EffectMarker {
   }
 
   // A payment may have happened before the request: an event tells of it, or a look at the
-  // provider.
+  // provider. Likewise, the webhook of any other service tells of something that it has done.
   void mark_gap_before(const PlacedCall& second) {
     const std::vector<PlacedCall>& work = run_.work_of(second);
     const auto first = std::find_if(work.rbegin(), work.rend(), [&](const PlacedCall& it) {
       return it.call < second.call && (run_.is_effect(it) || run_.callee_of(it).is_provider);
     });
-    if (first == work.rend() && run_.call_of(second).is_at_store() &&
-        run_.caller_of(run_.root_of(second)).is_provider) {
-      sites_[second.site].gap_before = Gap::at_payment;
+    if (const PlacedCall& root = run_.root_of(second);
+        first == work.rend() && run_.call_of(second).is_at_store() && root.call != second.call &&
+        run_.call_of(root).protocol == calls::Protocol::http && !run_.caller_of(root).is_client) {
+      Gap& before = sites_[second.site].gap_before;
+      before = std::max(before,
+                        run_.caller_of(root).is_provider ? Gap::at_payment : Gap::between_commits);
     }
     if (first == work.rend() || first->site == second.site) {
       return;

@@ -12,7 +12,8 @@ namespace {
 
 using faults::Kind;
 
-constexpr std::int64_t kLag_ms = 5000;  // beyond the usual periods of polling
+constexpr std::int64_t kLag_ms = 5000;          // beyond the usual periods of polling
+constexpr std::int64_t kCacheOutage_ms = 5000;  // beyond the usual retries of a cache's client
 constexpr int kRankOfAStandstill = 3;
 
 // From the first call of the site until the last one of any.
@@ -136,6 +137,28 @@ void add_timeouts(const Seen& seen, const Targets& targets, std::vector<Aim>& ai
   }
 }
 
+// The partition fails the retries. It alone would not do: TCP delivers the first request
+// afterwards. Nor would a crash, which may empty the cache.
+void add_stale_caches(const Seen& seen, const Targets& targets, std::vector<Aim>& aims) {
+  const Action outage = action_of(Kind::partition, On::link, kCacheOutage_ms);
+  Action loss = action_of(Kind::call_error, On::call, 1);
+  loss.effect = faults::CallEffect::lose;
+  for (const Place& last : seen.last_invalidations) {
+    const SeenSite& site = seen.sites[last.site];
+    if (is_allowed(outage, site, targets) && is_allowed(loss, site, targets)) {
+      Aim aim{.site = site.site,
+              .what = "let the cache keep what it has",
+              .rank = 1,
+              .faults = {fault_of(outage, site, last.call, targets),
+                         fault_of(loss, site, last.call, targets)}};
+      // So faults last until that call, even if a worker makes it after the clients have ended.
+      aim.choices = {{choice_of(site.calls[last.call])}};
+      aim.choices.front().front().is_planned = true;
+      aims.push_back(among_races(std::move(aim), site.calls[last.call].at_us));
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets) {
@@ -145,6 +168,7 @@ std::vector<Aim> aims_at_lasting_states(const Seen& seen, const Targets& targets
   add_late_events_without_polls(seen, targets, aims);
   add_outages(seen, targets, aims);
   add_timeouts(seen, targets, aims);
+  add_stale_caches(seen, targets, aims);
   return aims;
 }
 

@@ -104,16 +104,21 @@ Seen parsed(const std::string& text) {
   for (const Json& each : json.value("replicas", Json::array())) {
     seen.replicas.push_back({.primary = each.at(0), .site = each.at(1)});
   }
+  for (const Json& each : json.value("last_invalidations", Json::array())) {
+    seen.last_invalidations.push_back({.site = each.at(0), .call = each.at(1)});
+  }
   if (json.contains("lease")) {
     seen.lease = {.first_us = json.at("lease").at(0), .lasts_ms = json.at("lease").at(1)};
   }
   return seen;
 }
 
+bool is_among(const Place& it, const std::vector<SeenSite>& sites) {
+  return it.site < sites.size() && it.call < sites[it.site].calls.size();
+}
+
 bool names_known_calls(const SeenRace& race, const std::vector<SeenSite>& sites) {
-  const auto is_known = [&](const Place& it) {
-    return it.site < sites.size() && it.call < sites[it.site].calls.size();
-  };
+  const auto is_known = [&](const Place& it) { return is_among(it, sites); };
   return race.kind <= SeenRace::Kind::unlocked_check && !race.delays.empty() &&
          is_known({race.site, 0}) &&
          (race.kind != SeenRace::Kind::unlocked_check || !sites[race.site].calls.front().is_late) &&
@@ -148,6 +153,9 @@ std::string to_text(const Seen& seen) {
   for (const SeenReplica& replica : seen.replicas) {
     json["replicas"].push_back(Json::array({replica.primary, replica.site}));
   }
+  for (const Place& it : seen.last_invalidations) {
+    json["last_invalidations"].push_back(Json::array({it.site, it.call}));
+  }
   if (seen.lease) {
     json["lease"] = Json::array({seen.lease->first_us, seen.lease->lasts_ms});
   }
@@ -167,7 +175,9 @@ std::optional<Seen> seen_from_text(const std::string& text, std::size_t services
     };
     if (seen.struck_us.size() == faults && seen.outcomes.size() == faults &&
         std::ranges::all_of(seen.sites, fits) && std::ranges::all_of(seen.races, is_known) &&
-        std::ranges::all_of(seen.replicas, is_known_replica)) {
+        std::ranges::all_of(seen.replicas, is_known_replica) &&
+        std::ranges::all_of(seen.last_invalidations,
+                            [&](const Place& it) { return is_among(it, seen.sites); })) {
       return seen;
     }
     return std::nullopt;

@@ -141,6 +141,7 @@ struct Seen {
   std::vector<SeenRace> races = {};
   std::vector<SeenReplica> replicas = {};
   std::optional<SeenLease> lease = {};
+  std::vector<Place> last_invalidations = {};  // cache_race_finder.h
 };
 
 // REQUIRES: the fault has not taken effect.

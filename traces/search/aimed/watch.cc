@@ -256,6 +256,7 @@ Seen Watch::seen(const Targets& targets, simnet::Time until) const {
     if (!has_faults) {
       seen.races = find_races(run);
       std::ranges::move(find_cache_races(run), std::back_inserter(seen.races));
+      seen.last_invalidations = find_last_invalidations(run);
       seen.replicas = find_replicas(run, services);
       seen.lease = find_lease(run);
     }
