@@ -247,6 +247,7 @@ aimed() {
   ((!is_large)) || tests/traces/compose/aimed "$build" courses 45
   ((!is_large)) || tests/traces/compose/aimed "$build" records 45
   ((!is_large)) || tests/traces/compose/aimed "$build" florist 45
+  ((!is_large)) || tests/traces/compose/aimed "$build" pharmacy 45
 }
 
 rows() {
