@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <ostream>
 
+#include "properties/generators/aimed_faults.h"
 #include "properties/universe/game_json.h"
+#include "properties/universe/lasting_states.h"
+#include "properties/universe/universe.h"
 #include "system/lottery/backoffice/calendar.h"
 
 namespace properties {
@@ -21,6 +24,7 @@ constexpr std::int64_t kDrawsApart_s = 4;
 constexpr std::int64_t kAfterClose_s = 3;
 constexpr std::int64_t kWebsiteDraw_s = 10;  // the calendar needs a divisor of a day
 constexpr std::int64_t kSwarmFaultsPerKind = 4;
+constexpr std::int64_t kProviderKeysKept_s = 120;
 
 // Small games, so that a handful of tickets wins something.
 lottery::Game game_of(parts::Game game) {
@@ -67,7 +71,7 @@ void add_features(const parts::Features& features, Scenario& s) {
 
 void add_payments(const parts::Payments& payments, Scenario& s) {
   s.size.payments = payments.provider;
-  s.provider_keys_kept_s = 120;
+  s.provider_keys_kept_s = kProviderKeysKept_s;
   s.confirm_within_s = payments.confirm_within_s;
   s.bank_keys_kept_s = payments.provider ? 0 : payments.keys_kept_s;
 }
@@ -183,6 +187,14 @@ void add_swarm(const parts::All& all, const Scenario& scenario, faults::Plan& pl
   }
 }
 
+// Its settings become faults of the plan, so that a trace can be shrunk further.
+void add_state(const std::string& state, Case& one) {
+  enter_lasting_state(state, one.scenario);
+  one.plan = with_own_faults(one.scenario, one.plan);
+  one.scenario.faults.clear();
+  one.scenario.moods.clear();
+}
+
 std::string counted(std::size_t count, const std::string& thing) {
   return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
 }
@@ -192,9 +204,20 @@ std::string counted(std::size_t count, const std::string& thing) {
 Case assemble(const parts::All& all) {
   Case one{scenario_of(all), all.seed, {}, {}};
   one.workload = workload_of(all, one.scenario);
+  if (!all.payments.state.empty()) {
+    add_state(all.payments.state, one);
+  }
+  for (const parts::AimedFault& aimed : all.aimed) {
+    faults::insert(one.plan, fault_of(aimed, one.scenario));
+  }
+  // Other faults could keep a request under way for half the life of such a key.
+  if (one.scenario.provider_keys_kept_s < kProviderKeysKept_s) {
+    return one;
+  }
   for (const parts::Trouble& trouble : all.payments.troubles) {
     const Fault fault = fault_of(trouble, one.scenario);
-    if (fault.name.starts_with(fault.hosts.front() + ".")) {
+    if (fault.name.starts_with(fault.hosts.front() + ".") &&
+        std::ranges::count(one.plan.faults, fault.name, &Fault::name) == 0) {
       faults::insert(one.plan, fault);
     }
   }

@@ -63,6 +63,7 @@ struct Payments {
   std::int64_t confirm_within_s = 15;
   std::vector<Trouble> troubles;
   std::int64_t troubled_s = 0;  // they last at least this long
+  std::string state = {};       // one of lasting_states.h; empty: none
 };
 
 struct Features {
@@ -97,6 +98,14 @@ struct SwarmFault {
   std::size_t which = 0;
 };
 
+// A fault at one call of an app server about money. `site` and `action` are reduced to those that
+// aimed_faults.cc has.
+struct AimedFault {
+  std::size_t site = 0;
+  std::size_t action = 0;
+  std::int64_t number = 1;  // of the call among those of its site
+};
+
 struct All {
   std::uint64_t seed = 0;
   Deployment deployment;
@@ -106,6 +115,7 @@ struct All {
   std::vector<Buyer> buyers;  // with different numbers
   std::vector<Strike> strikes;
   std::vector<SwarmFault> swarm;
+  std::vector<AimedFault> aimed = {};
 };
 
 }  // namespace parts

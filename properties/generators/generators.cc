@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "properties/generators/pick.h"
+#include "properties/universe/lasting_states.h"
 
 namespace properties {
 namespace {
@@ -121,6 +122,9 @@ rc::Gen<parts::Payments> any_payments(Focus focus) {
       // A payment may be processing for 20 s, and be disputed 20 s after that.
       payments.troubled_s = one_of<std::int64_t>({0, 50, 50, 50, 50});
     }
+    if (*percent(focus == Focus::none ? 70 : 20)) {
+      payments.state = one_of(lasting_state_names());
+    }
     return payments;
   });
 }
@@ -232,6 +236,16 @@ rc::Gen<parts::SwarmFault> any_swarm_fault() {
   });
 }
 
+rc::Gen<parts::AimedFault> any_aimed_fault() {
+  return rc::gen::exec([] {
+    parts::AimedFault aimed;
+    aimed.site = any_index();
+    aimed.action = any_index();
+    aimed.number = one_of<std::int64_t>({1, 1, 2, 2, 3, 5});
+    return aimed;
+  });
+}
+
 Case draw_case() {
   parts::All all;
   const std::vector<parts::SwarmFault> swarm = *up_to(20, any_swarm_fault());
@@ -241,6 +255,7 @@ Case draw_case() {
   for (const auto& strike : {any_duplication(), any_partition(), any_crash()}) {
     std::ranges::copy(*up_to(2, strike), std::back_inserter(all.strikes));
   }
+  all.aimed = *up_to(6, any_aimed_fault());
   all.features = *any_features();
   const std::int64_t tenth = *pick::any(0, 9);
   const Focus focus = tenth < 5 ? Focus::lost_answers : tenth < 7 ? Focus::refusals : Focus::none;

@@ -13,6 +13,7 @@ class Encounters final : public Watcher {
  public:
   bool crash_met_a_charge = false;
   bool partition_met_a_purchase = false;
+  bool aimed_fault_struck = false;
 
   void on_event(simnet::Time, const std::string&, const env::EventRef&) override {}
 
@@ -21,6 +22,7 @@ class Encounters final : public Watcher {
     const auto is_one_of = [&](std::initializer_list<faults::Kind> kinds) {
       return std::ranges::find(kinds, fault.kind) != kinds.end();
     };
+    aimed_fault_struck |= strikes && fault.at_call.has_value();
     crash_met_a_charge |= strikes && is_charging_ && is_one_of({crash, power_loss, crash_leader});
     partition_met_a_purchase |=
         strikes && is_buying_ && is_one_of({partition, one_way, bridge, region, isolate_leader});
@@ -57,6 +59,10 @@ constexpr std::array kRules{
          [](const Run& run) { return run.met.crash_met_a_charge; }},
     Rule{{"a partition during a purchase", 15},
          [](const Run& run) { return run.met.partition_met_a_purchase; }},
+    Rule{{"a fault at a call about money", 20},
+         [](const Run& run) { return run.met.aimed_fault_struck; }},
+    Rule{{"an open breaker at the provider", 5},
+         [](const Run& run) { return run.hit("cashier.leaves_the_provider_alone"); }},
     Rule{{"a duplicate in flight", 15},
          [](const Run& run) {
            return run.hit("ledger.key_repeated_while_open") ||
@@ -111,9 +117,14 @@ std::span<const Situation> all_situations() {
 }
 
 Outcome run_case(const Case& one) {
+  return run_case(one, [](Universe&) {});
+}
+
+Outcome run_case(const Case& one, const std::function<void(Universe&)>& before) {
   Encounters met;
   Universe universe(one.scenario, one.seed, one.plan, one.workload);
   universe.watch(met);
+  before(universe);
   const Report report = universe.run({});
   Outcome outcome;
   outcome.digest = report.digest;

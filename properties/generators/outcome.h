@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <span>
@@ -12,6 +13,8 @@
 #include "properties/generators/case.h"
 
 namespace properties {
+
+class Universe;
 
 struct Outcome {
   // The first violation of each property, by its id. A process that aborts violates "abort".
@@ -28,6 +31,9 @@ struct Situation {
 
 std::span<const Situation> all_situations();
 
+// `before` gets the universe before it runs. Aimed faults strike only if it has something tell the
+// nemesis of each call.
+Outcome run_case(const Case& one, const std::function<void(Universe&)>& before);
 Outcome run_case(const Case& one);
 
 std::string to_text(const Outcome& outcome);  // one line

@@ -171,6 +171,16 @@ constexpr std::array kStates{LastingState{.name = kSilentState, .enter = fall_si
 
 }  // namespace
 
+std::vector<std::string_view> lasting_state_names() {
+  std::vector<std::string_view> names(kStates.size());
+  std::ranges::transform(kStates, names.begin(), &LastingState::name);
+  return names;
+}
+
+void enter_lasting_state(std::string_view name, Scenario& scenario) {
+  std::ranges::find(kStates, name, &LastingState::name)->enter(scenario);
+}
+
 std::vector<Scenario> in_lasting_states(const Scenario& scene) {
   if (!scene.scene || !scene.scene->state.empty() || scene.scene->is_random ||
       scene.drill() == lottery::DrillKind::old_records) {

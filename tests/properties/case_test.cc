@@ -109,6 +109,19 @@ TEST(Case, ShrinkingLeavesTheFaultThatMatters) {
   EXPECT_EQ(size_of(one), "1 fault, 1 user, 1 intent");
 }
 
+TEST(Case, ShrinkingLeavesTheStateAndTheAimedFaultThatMatter) {
+  const auto loses_a_charge = [](const faults::Fault& fault) {
+    return fault.at_call && fault.at_call->operation == "POST /v1/charges";
+  };
+  const Case one = smallest_where([&](const Case& tried) {
+    return tried.scenario.thresholds.contains("worker.jobs_per_round") &&
+           std::ranges::any_of(tried.plan.faults, loses_a_charge);
+  });
+  EXPECT_EQ(std::ranges::count_if(one.plan.faults, [](const auto& it) { return !!it.at_call; }), 1);
+  EXPECT_LE(one.plan.faults.size(), 3U) << "a backlog has two settings";
+  EXPECT_EQ(one.workload.intents(), 1U);
+}
+
 TEST(Case, ShrinkingKeepsToItsBudgetAndTheSmallestSoFar) {
   std::set<std::string> attempts;  // RapidCheck may look at one twice
   const Case one = smallest_where(

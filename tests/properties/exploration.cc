@@ -1,5 +1,6 @@
 #include "tests/properties/exploration.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -7,6 +8,7 @@
 #include "properties/generators/generators.h"
 #include "simnet/keep_memory.h"
 #include "tests/properties/searched.h"
+#include "traces/lottery/aim/call_watch.h"
 #include "traces/lottery/play.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/runs/processes/apart.h"
@@ -88,7 +90,16 @@ void report(const Searched& searched, const Failing& failing) {
 }  // namespace
 
 Outcome run_apart(const Case& one) {
-  const auto text = traces::Apart([&] { return to_text(run_case(one)); }, kHang_s).wait();
+  const auto run = [&] {
+    std::optional<cli::CallWatch> calls;
+    return to_text(run_case(one, [&](Universe& universe) {
+      if (std::ranges::any_of(one.plan.faults,
+                              [](const auto& it) { return it.at_call.has_value(); })) {
+        calls.emplace(universe, one.scenario);
+      }
+    }));
+  };
+  const auto text = traces::Apart(run, kHang_s).wait();
   Outcome died;
   died.violations["abort"] = "the simulator's process crashed or hung";
   return text ? outcome_from_text(*text) : died;
