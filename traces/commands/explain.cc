@@ -113,6 +113,12 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     compare_with(passing, histories, retold.story, retold.trace.verdict.property);
     Explanation explanation = explanation_of(retold.story, retold.trace.verdict.property,
                                              options.brief ? kBriefly : kAtLength);
+    if (retold.trail_to != nullptr) {
+      const story::Violation& violation = explained_violation(retold.story, explanation.property);
+      if (std::optional<Trail> trail = retold.trail_to(retold.story, violation)) {
+        follow(std::move(*trail), explanation);
+      }
+    }
     explanation.moments = moments;
     if (!options.brief && retold.waits) {
       explanation.waits = retold.waits(explanation.hosts,

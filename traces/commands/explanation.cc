@@ -224,6 +224,12 @@ Explanation explanation_of(const story::Story& story, const std::string& propert
   return explanation;
 }
 
+void follow(Trail trail, Explanation& explanation) {
+  explanation.records = std::move(trail.records);
+  explanation.steps = std::move(trail.steps);
+  explanation.race = {};
+}
+
 std::string to_text(const Explanation& explanation, std::size_t width, bool colour) {
   const std::optional<Turn> turn = turn_of(explanation.moments);
   terminal::Telling telling(width, colour);
@@ -233,8 +239,14 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
                fmt::format("{}{}, {}seed {}", named ? "" : label + " in ", explanation.scenario,
                            explanation.is_branch ? "branch of " : "", explanation.seed),
                explanation.what);
-  if (explanation.timeline) {
-    telling.add(terminal::wrong_rows_text(*explanation.timeline, width));
+  const run_diff::Timeline* const timeline =
+      explanation.records ? nullptr : explanation.timeline.get();
+  if (timeline != nullptr) {
+    telling.add(terminal::wrong_rows_text(*timeline, width));
+  } else if (explanation.records) {
+    run_diff::Timeline records;
+    records.wrong_rows = *explanation.records;
+    telling.add(terminal::wrong_rows_text(records, width));
   }
   if (!explanation.race.columns.empty()) {
     telling.add(explanation.race.is_suspected
@@ -247,7 +259,6 @@ std::string to_text(const Explanation& explanation, std::size_t width, bool colo
   for (const ExplainedStep& step : explanation.steps) {
     telling.step(step.line, decides(step.line, turn));
   }
-  const run_diff::Timeline* const timeline = explanation.timeline.get();
   const bool is_told_by_calls = timeline != nullptr && timeline->is_whole_story;
   if (explanation.at_end && !is_told_by_calls) {
     telling.step({explanation.at_us, "END", "the run is over, and the final check finds this", ""});
@@ -293,6 +304,9 @@ faults::Json to_json(const Explanation& explanation) {
                     {"causes", std::move(causes)}};
   if (explanation.timeline) {
     add_timeline(*explanation.timeline, json);
+  }
+  if (explanation.records) {
+    json["rows"] = *explanation.records;
   }
   if (const story::Race& race = explanation.race; !race.columns.empty()) {
     const auto row_json = [](const story::Race::Row& row) -> faults::Json {

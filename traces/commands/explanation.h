@@ -25,6 +25,12 @@ struct ExplainedCause {
   std::string without;  // story::Cause::without
 };
 
+// A system's own account of a violation, from the wrong records backwards.
+struct Trail {
+  std::vector<std::string> records;
+  std::vector<ExplainedStep> steps;  // in the order of time
+};
+
 struct Explanation {
   std::string property;  // "S3", or "abort"
   std::string headline;  // what that means
@@ -40,10 +46,12 @@ struct Explanation {
   std::string label = {};            // of the property, for people; empty: `property`
   // The faults of the run, in the order of its plan. Null: it is not known which are needed.
   std::optional<std::vector<ExplainedCause>> causes = {};
-  bool at_end = false;  // story::Violation::at_end
+  bool at_end = false;     // story::Violation::at_end
   bool is_branch = false;  // story::Recipe::is_branch
   story::Race race = {};
   std::shared_ptr<const run_diff::Timeline> timeline = {};  // story::Story::timeline
+  // Of a Trail, whose steps the text then has in place of the differences of `timeline`.
+  std::optional<std::vector<std::string>> records = {};
 };
 
 // All events and faults, in the order of time.
@@ -54,13 +62,16 @@ std::vector<story::Step> all_steps(const story::Story& story);
 void blame(const System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without);
 
-// The first violation of the property. Of those that the final check finds, the first one that names
-// something to follow. REQUIRES: the story has one.
+// The first violation of the property. Of those that the final check finds, the first one that
+// names something to follow. REQUIRES: the story has one.
 const story::Violation& explained_violation(const story::Story& story, const std::string& property);
 
 // Explains the first violation of `property`, in at most `most` steps. REQUIRES: the story has one.
 Explanation explanation_of(const story::Story& story, const std::string& property,
                            std::size_t most);
+
+// Puts the trail's steps in place of the others.
+void follow(Trail trail, Explanation& explanation);
 
 // For a paper of `width` columns. `colour`: with the terminal's colours.
 std::string to_text(const Explanation& explanation, std::size_t width, bool colour);

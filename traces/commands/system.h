@@ -25,6 +25,8 @@ namespace commands {
 
 using enum terminal::ExitCode;
 
+struct Trail;  // explanation.h
+
 // What happened when a trace was run again.
 struct Retold {
   story::Story story;
@@ -34,6 +36,8 @@ struct Retold {
   traces::Trace trace = {};                    // the recipe with the result of this run
   std::vector<faults::Outcome> outcomes = {};  // for each fault of its plan; empty: not known
   traces::BlindSpots blind_spots = {};
+  // May be null, and may have none for a violation.
+  std::optional<Trail> (*trail_to)(const story::Story&, const story::Violation&) = nullptr;
 };
 using Retelling = std::function<std::string(Retold&)>;
 

@@ -3,9 +3,10 @@
 #include "traces/lottery/curves.h"
 #include "traces/lottery/run_options.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/version.h"
+#include "traces/lottery/trail/trail.h"
 #include "traces/lottery/waits.h"
 #include "traces/lottery/witness/collector.h"
+#include "traces/version.h"
 
 namespace cli {
 namespace {
@@ -34,16 +35,25 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
                                          const std::string& called_as) {
   const RunOptions run = recipe_of(trace, trace_file, called_as);
   std::optional<witness::Collector> collector;
-  const auto collect = [&](properties::Universe& universe) { collector.emplace(universe); };
-  const auto report = play(run.recipe(run.seed), {.shown_as = "", .before = collect}).report;
+  const auto played = [&](bool reads_all_rows) {
+    const auto collect = [&](properties::Universe& universe) {
+      collector.emplace(universe, reads_all_rows);
+    };
+    return play(run.recipe(run.seed), {.shown_as = "", .before = collect}).report;
+  };
+  // Only all rows show a change that the rules do not expect.
+  properties::Report report = played(true);
+  if (report.whole && !compare(trace, report).same) {
+    report = played(false);
+  }
   if (!report.whole) {
     return std::nullopt;
   }
   const traces::Comparison compared = compare(trace, report);
-  commands::Retold retold{collector->finish(report, told(run, trace, report)),
-                          compared.same ? "" : compared.text,
-                          std::bind_front(waits_text, report.waits),
-                          trace_of(run.recipe(run.seed), report)};
+  commands::Retold retold{
+      collector->finish(report, told(run, trace, report)), compared.same ? "" : compared.text,
+      std::bind_front(waits_text, report.waits), trace_of(run.recipe(run.seed), report)};
+  retold.trail_to = trail::trail_to;
   Curves curves = curves_of(report);
   retold.story.curves = std::move(curves.curves);
   retold.story.slice_s = curves.slice_s;

@@ -8,10 +8,10 @@
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
-#include "traces/trace.h"
 #include "traces/lottery/witness/dissect.h"
-#include "traces/lottery/witness/rpc_decoder.h"
 #include "traces/lottery/witness/narration.h"
+#include "traces/lottery/witness/rpc_decoder.h"
+#include "traces/trace.h"
 
 namespace witness {
 
@@ -26,6 +26,8 @@ using story::Time_us;
 using story::Violation;
 
 namespace {
+
+constexpr std::size_t kFewAccounts = 500;
 
 // Hosts that are no site of the deployment are users' machines.
 std::string role_of(const std::vector<lottery::Site>& sites, const std::string& host) {
@@ -65,8 +67,11 @@ void keep(std::vector<Change>& changes, std::map<std::string, std::size_t>& last
 
 }  // namespace
 
-Collector::Collector(properties::Universe& universe)
-    : calls_(rpc_decoder), recorder_(dissect), story_(recorder_.story()) {
+Collector::Collector(properties::Universe& universe, bool reads_all_rows)
+    : calls_(rpc_decoder),
+      recorder_(dissect),
+      story_(recorder_.story()),
+      reads_all_rows_(reads_all_rows) {
   story_.narration = narration();
   for (const auto& host : universe.hosts()) {
     recorder_.add_host({host->name(), role_of(universe.sites(), host->name()), host->region()});
@@ -126,7 +131,16 @@ void Collector::end_leaders(Time_us at, HostIndex host) {
 void Collector::on_books(simnet::Time time, const properties::Evidence& evidence) {
   const Time_us at = traces::microseconds(time);
   const std::int64_t entry = evidence.reference.folded().back().entry.index;
-  for (const properties::AccountRow& row : evidence.accounts) {
+  std::vector<properties::AccountRow> accounts = evidence.accounts;
+  std::vector<properties::PurchaseRow> purchases = evidence.purchases;
+  if (reads_all_rows_ && accounts_.size() <= kFewAccounts) {
+    try {
+      accounts = properties::read_accounts(*evidence.books);
+      purchases = properties::read_purchases(*evidence.books);
+    } catch (const store::Error&) {  // the disk has just lost its power
+    }
+  }
+  for (const properties::AccountRow& row : accounts) {
     const properties::Account& account = row.account;
     if (account.empty() && !accounts_.contains(row.id)) {
       continue;
@@ -135,7 +149,7 @@ void Collector::on_books(simnet::Time time, const properties::Evidence& evidence
          AccountChange{at, entry, row.id, account.ledger, account.balance(),
                        account.credits_pending, account.debits_pending});
   }
-  for (const properties::PurchaseRow& row : evidence.purchases) {
+  for (const properties::PurchaseRow& row : purchases) {
     keep(story_.purchases, purchases_, row.id,
          PurchaseChange{at, entry, row.id, row.user, row.draw, row.state, row.count, row.price,
                         row.attempt});

@@ -6,8 +6,9 @@
 // entry: what the ledger has, not what the rules demand. The rows of the bank are its own journal.
 //
 // Limits:
-// - After an entry, only those rows of the books are read that the entry may have changed. If the
-//   oracle could not read them, the change shows at the next entry that concerns them.
+// - Without `reads_all_rows`, only those rows of the books are read that an entry may have changed
+//   by the rules. Any other change shows at the next entry that concerns the row, and so does one
+//   that the oracle could not read.
 // - An old leader that does not know of the newer term is still shown as a leader, as in reality.
 #pragma once
 
@@ -26,7 +27,9 @@ class Collector : public properties::Watcher {
  public:
   // Registers itself with the universe. REQUIRES: nothing else watches the universe, and the
   // collector outlives it.
-  explicit Collector(properties::Universe& universe);
+  // `reads_all_rows`: while there are few. Such reads go to the simulated disk, and so may change
+  // the run.
+  explicit Collector(properties::Universe& universe, bool reads_all_rows = false);
 
   void on_event(simnet::Time at, const std::string& host, const env::EventRef& event) override;
   void on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) override {
@@ -46,6 +49,7 @@ class Collector : public properties::Watcher {
   calls::Log calls_;
   story::Recorder recorder_;
   story::Story& story_;  // of the recorder
+  const bool reads_all_rows_;
   std::set<std::string> hosts_;
   std::map<story::HostIndex, std::pair<std::uint64_t, std::size_t>> leading_;  // term and span
   std::map<std::string, std::size_t> accounts_;  // the last change of each

@@ -1,0 +1,147 @@
+#include "traces/lottery/trail/subject.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <regex>
+
+#include "traces/calls/call.h"
+#include "traces/story/json.h"
+
+namespace trail {
+namespace {
+
+using faults::Json;
+
+constexpr auto kAboutStock = std::to_array<std::string_view>({"S1", "S2", "L2"});
+
+bool has_id(std::string_view text, std::string_view id) {
+  const auto is_in_word = [&](std::size_t at) {
+    return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
+  };
+  for (std::size_t at = text.find(id); at != std::string_view::npos; at = text.find(id, at + 1)) {
+    if ((at == 0 || !is_in_word(at - 1)) && !is_in_word(at + id.size())) {
+      return true;
+    }
+  }
+  return false;
+}
+
+void add_matches(const std::regex& pattern, std::string_view text, std::set<std::string>& to) {
+  for (std::cregex_iterator it(text.data(), text.data() + text.size(), pattern), end; it != end;
+       ++it) {
+    to.insert(it->str());
+  }
+}
+
+std::set<std::string> matches_of(const char* pattern, std::string_view text) {
+  std::set<std::string> found;
+  add_matches(std::regex(pattern), text, found);
+  return found;
+}
+
+// The commands and replies of the entries that the violation mentions.
+std::string mentioned_commands(const story::Violation& violation, const std::vector<Entry>& all) {
+  std::string text;
+  for (const Entry& entry : all) {
+    if (violation.mentions && violation.mentions->entries.contains(entry.index)) {
+      for (const Command& command : entry.commands) {
+        text += story::dumped(command.request) + story::dumped(command.reply);
+      }
+    }
+  }
+  return text;
+}
+
+}  // namespace
+
+Subject::Subject(const story::Story& story, const story::Violation& violation,
+                 const std::vector<Entry>& entries)
+    : users_(matches_of(R"(\b(user|player|curious)-\d+)", violation.what)),
+      ids_(matches_of(kProviderId, violation.what)) {
+  add_references_in(violation.what);
+  for (const story::BankRow& row : story.bank) {
+    if (violation.mentions && violation.mentions->bank_rows.contains(row.sequence)) {
+      references_.insert(row.purchase);
+    }
+  }
+  for (const story::Event& event : story.events) {
+    if (event.name == "bank.moved" && is_named_in(std::string_view(event.fields))) {
+      references_.insert(story::member_of(event, "reference"));
+    }
+  }
+  references_.erase("");
+  std::set<std::string> draws = matches_of(R"(\bdraw-\d+)", violation.what);
+  is_about_stock_ = std::ranges::count(kAboutStock, violation.property) != 0 ||
+                    violation.what.find("STOCK[") != std::string::npos;
+  if (references_.empty() && !is_about_stock_ && users_.empty()) {
+    add_references_in(mentioned_commands(violation, entries));
+  }
+  if (references_.empty() || is_about_stock_) {
+    ids_.merge(draws);
+  }
+  if (references_.empty()) {
+    ids_.insert(users_.begin(), users_.end());
+  }
+  for (const story::PurchaseChange& change : story.purchases) {
+    if (ids_.contains(change.user) || (is_about_stock_ && ids_.contains(change.draw))) {
+      references_.insert(change.purchase);
+    }
+  }
+  for (const Entry& entry : entries) {
+    for (const Command& command : entry.commands) {
+      const std::string user = command.reply.value("user", "");
+      const std::string reference =
+          command.reply.value("purchase", command.reply.value("payout", ""));
+      if (ids_.contains(user) && !reference.empty()) {
+        references_.insert(reference);
+      }
+      if (references_.contains(reference) && !user.empty()) {
+        users_.insert(user);
+      }
+    }
+  }
+  ids_.insert(references_.begin(), references_.end());
+  for (const calls::Call& call : *story.calls) {
+    if (call.protocol == calls::Protocol::http && call.answer) {
+      add_objects_in(Json::parse(call.answer->body, nullptr, false));
+    }
+  }
+  for (const story::Event& event : story.events) {
+    if (event.name == "bank.moved") {
+      add_objects_in(Json::parse(event.fields, nullptr, false));
+    }
+  }
+}
+
+void Subject::add_references_in(std::string_view text) {
+  references_.merge(matches_of(R"(\b[pw]\d+\.\d+)", text));
+}
+
+// Each item of a list is judged by itself.
+void Subject::add_objects_in(const Json& json) {
+  static const std::regex kObject(kProviderId);
+  if (!json.is_object()) {
+    return;
+  }
+  const auto list = json.find("data");
+  for (const Json& item : list != json.end() && list->is_array() ? *list : Json::array({json})) {
+    if (is_named_in(item)) {
+      add_matches(kObject, story::dumped(item), ids_);
+    }
+  }
+}
+
+bool Subject::has_user(std::string_view text) const {
+  return std::ranges::any_of(users_, [&](const std::string& it) { return has_id(text, it); });
+}
+
+bool Subject::is_named_in(std::string_view text) const {
+  return std::ranges::any_of(ids_, [&](const std::string& it) { return has_id(text, it); });
+}
+
+bool Subject::is_named_in(const Json& json) const {
+  return is_named_in(std::string_view(story::dumped(json)));
+}
+
+}  // namespace trail
