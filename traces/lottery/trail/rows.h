@@ -27,7 +27,7 @@ struct Row {
   bool is_change = false;  // of a record, so that equal rows before and after it stay apart
 };
 
-// In the order of time. Equal rows between two changes become one, and a last step counts what is
+// In the order of time. Equal rows between two changes become one, and a first step counts what is
 // left out.
 std::vector<commands::ExplainedStep> fitted(std::vector<Row> rows, std::size_t most_lines);
 

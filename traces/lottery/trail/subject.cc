@@ -6,6 +6,7 @@
 #include <regex>
 
 #include "traces/calls/call.h"
+#include "traces/story/call_rows.h"
 #include "traces/story/json.h"
 
 namespace trail {
@@ -102,9 +103,11 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
     }
   }
   ids_.insert(references_.begin(), references_.end());
-  for (const calls::Call& call : *story.calls) {
-    if (call.protocol == calls::Protocol::http && call.answer) {
-      add_objects_in(Json::parse(call.answer->body, nullptr, false));
+  const std::vector<story::CallRow> rows = story::call_rows(story);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const std::optional<calls::Answer>& answer = (*story.calls)[i].answer;
+    if (answer && rows[i].is_http() && is_bank(story, rows[i].callee)) {
+      add_objects_in(Json::parse(answer->body, nullptr, false));
     }
   }
   for (const story::Event& event : story.events) {

@@ -16,6 +16,11 @@ namespace trail {
 // A regular expression for the id of an object at the provider.
 inline constexpr const char* kProviderId = R"(\b(pi|cs_test|ch|re|tr|dp|du|txn)_[0-9a-zA-Z]{8,})";
 
+// The built-in bank or the provider.
+inline bool is_bank(const story::Story& story, story::HostIndex host) {
+  return story.hosts[host].role == "bank" || story.hosts[host].role == "payments";
+}
+
 class Subject {
  public:
   Subject(const story::Story& story, const story::Violation& violation,

@@ -68,9 +68,7 @@ class TrailMaker {
   }
 
  private:
-  bool is_bank(story::HostIndex host) const {
-    return story_.hosts[host].role == "bank" || story_.hosts[host].role == "payments";
-  }
+  bool is_bank(story::HostIndex host) const { return trail::is_bank(story_, host); }
 
   void add(story::Line line, const std::string& event, Kind kind, bool is_change = false) {
     line.what = with_short_ids(line.what);
@@ -269,20 +267,25 @@ class TrailMaker {
     }
   }
 
+  // The story has no rows of payouts, so this is what the ledger has last replied about it.
+  std::string state_of_payout(const std::string& reference) const {
+    std::string state;
+    for (const Entry& entry : entries_) {
+      for (const Command& command : entry.commands) {
+        if (command.reply.value("payout", command.reply.value("reference", "")) == reference) {
+          state = command.reply.value("state", state);
+        }
+      }
+    }
+    return state.empty() ? "no row" : "last replied " + state;
+  }
+
   std::vector<std::string> records() const {
     std::vector<std::string> records;
     if (subject_.references().size() > kRecords) {
       return records;
     }
     for (const std::string& reference : subject_.references()) {
-      std::string in_ledger = "no row";
-      for (const Entry& entry : entries_) {
-        for (const Command& command : entry.commands) {
-          if (command.reply.value("payout", "") == reference) {
-            in_ledger = command.reply.value("state", in_ledger);
-          }
-        }
-      }
       const auto state = states_.find(reference);
       std::vector<std::string> moves;
       for (const story::BankRow& row : story_.bank) {
@@ -292,7 +295,7 @@ class TrailMaker {
       }
       records.push_back(
           fmt::format("{}  ledger: {};  bank: {}", reference,
-                      state == states_.end() ? in_ledger : state->second,
+                      state == states_.end() ? state_of_payout(reference) : state->second,
                       moves.empty() ? "no row" : fmt::format("{}", fmt::join(moves, ", "))));
     }
     return records;
