@@ -15,7 +15,10 @@ namespace {
 
 class ProviderWithALateRow final : public PaymentProvider {
  public:
-  env::awaitable<std::optional<LookBack>> look_back(LookBack /*last*/) override {
+  explicit ProviderWithALateRow(std::vector<std::int64_t>& spans_s) : spans_s_(spans_s) {}
+
+  env::awaitable<std::optional<LookBack>> look_back(LookBack last) override {
+    spans_s_.push_back(last.span_s);
     LookBack end;
     end.found.rows.push_back({"", "txn_late", "other"});
     co_return end;
@@ -38,11 +41,14 @@ class ProviderWithALateRow final : public PaymentProvider {
   Maybe<std::vector<PayoutMade>> payouts_since(std::int64_t /*unix_us*/) override { unexpected(); }
   env::awaitable<bool> close_pages() override { unexpected(); }
   env::awaitable<std::vector<std::string>> trail(PaymentView /*payment*/) override { unexpected(); }
+
+  std::vector<std::int64_t>& spans_s_;
 };
 
 // Shows the cursor "txn_9" until it is asked for unbooked rows, and `later_cursor` from then on.
 struct ScriptedLedger {
   std::string later_cursor;
+  int status = 200;  // of commands
   bool was_asked_for_rows = false;
   Proposals proposed = {};
 };
@@ -51,7 +57,7 @@ env::awaitable<std::string> answer_as(ScriptedLedger* ledger, std::string reques
   const LedgerCall call = decode_call(request);
   if (const auto* commands = std::get_if<Proposals>(&call)) {
     ledger->proposed.insert(ledger->proposed.end(), commands->begin(), commands->end());
-    co_return rpc::pack(LedgerAnswers(commands->size(), {200, "{}", 1}));
+    co_return rpc::pack(LedgerAnswers(commands->size(), {ledger->status, "{}", 1}));
   }
   const auto& query = std::get<LedgerQuery>(call);
   std::string body = query.id;  // "unbooked": all the rows that it is asked about
@@ -67,8 +73,10 @@ env::awaitable<std::string> answer_as(ScriptedLedger* ledger, std::string reques
 
 class LateRowSearch {
  public:
-  explicit LateRowSearch(env::Env& env)
-      : ledger_(env, LedgerMembers{{1, "ledger", false}}), rows_(env, ledger_, provider_, {}) {
+  LateRowSearch(env::Env& env, std::vector<std::int64_t>& spans_s)
+      : ledger_(env, LedgerMembers{{1, "ledger", false}}),
+        provider_(spans_s),
+        rows_(env, ledger_, provider_, {}) {
     env::spawn(env, rows_.watch());
   }
 
@@ -78,21 +86,23 @@ class LateRowSearch {
   LateRows rows_;
 };
 
-// Runs the first search, which comes after five minutes.
-void search_once(ScriptedLedger& ledger) {
+// A search comes every five minutes. Returns how far each has gone back.
+std::vector<std::int64_t> search(ScriptedLedger& ledger, int times) {
+  std::vector<std::int64_t> spans_s;
   ServicesWorld world;
   world.add("ledger", [&ledger](env::Env& env) {
     return rpc::serve_frames(env, kLedgerPort, [&ledger](std::string request, env::Instant) {
       return answer_as(&ledger, std::move(request));
     });
   });
-  world.add("worker", [](env::Env& env) { return std::make_shared<LateRowSearch>(env); });
-  world.run_for(std::chrono::minutes(6));
+  world.add("worker", [&](env::Env& env) { return std::make_shared<LateRowSearch>(env, spans_s); });
+  world.run_for(std::chrono::minutes((5 * times) + 1));
+  return spans_s;
 }
 
 TEST(LateRows, ARowIsRecordedAtTheCursorWhichIsThenPutBack) {
   ScriptedLedger ledger{"txn_10"};
-  search_once(ledger);
+  search(ledger, 1);
   ASSERT_EQ(ledger.proposed.size(), 2U);
   EXPECT_EQ(std::get<RecordMovement>(ledger.proposed[0]).after, "txn_10");
   EXPECT_EQ(std::get<RecordMovement>(ledger.proposed[0]).movement, "txn_late");
@@ -102,9 +112,17 @@ TEST(LateRows, ARowIsRecordedAtTheCursorWhichIsThenPutBack) {
 
 TEST(LateRows, NothingIsProposedWhenALaggingReplicaHasNoCursorYet) {
   ScriptedLedger ledger{""};
-  search_once(ledger);
+  search(ledger, 1);
   EXPECT_TRUE(ledger.was_asked_for_rows);
   EXPECT_TRUE(ledger.proposed.empty());
+}
+
+TEST(LateRows, ASearchWhoseRowIsRefusedIsRepeatedAsFarBack) {
+  ScriptedLedger taking{"txn_9"};
+  const std::vector<std::int64_t> usual_s = search(taking, 4);
+  EXPECT_LT(usual_s.at(1), usual_s.at(0));
+  ScriptedLedger refusing{"txn_9", 409};
+  EXPECT_EQ(search(refusing, 4).at(1), usual_s.at(0));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "system/lottery/payments/cashier.h"
 #include "system/lottery/payments/payment_steps.h"
 #include "system/lottery/payments/stripe.h"
+#include "tests/system/lottery/ledger_proxy.h"
 #include "tests/system/lottery/services_world.h"
 
 namespace lottery_test {
@@ -146,9 +147,28 @@ TEST(RefundKeys, AnOpenDisputeUsesUpOneKeyAndOneThatIsWonIsFollowedByTheNext) {
   EXPECT_EQ(provider.stored.size(), 2U);
 }
 
+// Only an error that the provider repeats shows that it has stored one under the key.
+TEST(RefundKeys, ADisputeThatIsWonMeanwhileKeepsTheKeyUntilItsErrorIsRepeated) {
+  RefundingProvider provider;
+  provider.errors = {rpc::json_response(400, R"({"error": {"code": "charge_disputed"}})")};
+  provider.dispute = "won";
+  EXPECT_EQ(refund_at(provider, 1), Standing::Is::absent);
+  EXPECT_EQ(provider.stored.size(), 1U);
+  EXPECT_EQ(refund_at(provider, 2), Standing::Is::succeeded);
+}
+
+TEST(RefundKeys, ARefundFromBeforeALostDisputeCounts) {
+  RefundingProvider provider;
+  provider.errors = {rpc::json_response(400, R"({"error": {"code": "charge_disputed"}})")};
+  provider.dispute = "lost";
+  EXPECT_EQ(refund_at(provider, 1), Standing::Is::disputed);
+  provider.execute();  // as a request of another cashier has done
+  EXPECT_EQ(refund_at(provider, 2), Standing::Is::succeeded);
+}
+
 struct ScriptedCashier {
-  ScriptedCashier(env::Env& env, RefundingProvider& provider)
-      : stripe(env, provider), cashier(env, {{1, "ledger", false}}, stripe, {}) {
+  ScriptedCashier(env::Env& env, RefundingProvider& provider, const LedgerMembers& ledger)
+      : stripe(env, provider), cashier(env, ledger, stripe, {}) {
     cashier.start();
   }
 
@@ -171,8 +191,15 @@ class RefusedRefund : public testing::Test {
     const PaymentView charge = read<MoneyView>("money", purchase).payments.at(0);
     world_.insist(RecordPayment{charge.payment, charge.since_us, "succeeded", "pi_1", "pi_1"});
     world_.insist(RefundPurchase{purchase, "sue", "a test"});
-    world_.add("cashier",
-               [this](env::Env& env) { return std::make_shared<ScriptedCashier>(env, provider_); });
+    const LedgerMembers ledger =
+        add_ledger_proxy(world_, [this](const LedgerCall& call, LedgerAnswers& answers) {
+          if (hides_spent_keys_ && is_read_of("session", call)) {
+            answers.clear();
+          }
+        });
+    world_.add("cashier", [this, ledger](env::Env& env) {
+      return std::make_shared<ScriptedCashier>(env, provider_, ledger);
+    });
   }
 
   template <class View>
@@ -180,6 +207,7 @@ class RefusedRefund : public testing::Test {
     return rpc::decode<View>(world_.query({what, id, "", std::string(kStale), 0}).body);
   }
 
+  bool hides_spent_keys_ = false;
   RefundingProvider provider_;
   ServicesWorld world_;
 };
@@ -190,6 +218,18 @@ TEST_F(RefusedRefund, RepeatsOnlyItsLatestKeyAlsoAfterARestart) {
   world_.run_for(seconds(55));
   EXPECT_GE(provider_.stored.size(), 10U);
   EXPECT_LT(provider_.posts, 2 * std::ssize(provider_.stored));
+}
+
+TEST_F(RefusedRefund, IsNotSentWhileItsLatestKeyIsUnknown) {
+  world_.run_for(seconds(35));
+  hides_spent_keys_ = true;
+  world_.run_for(seconds(1));
+  const int posts = provider_.posts;
+  world_.run_for(seconds(60));
+  EXPECT_EQ(provider_.posts, posts);
+  hides_spent_keys_ = false;
+  world_.run_for(seconds(60));
+  EXPECT_GT(provider_.posts, posts);
 }
 
 TEST_F(RefusedRefund, WaitsForStaffUntilItIsMade) {

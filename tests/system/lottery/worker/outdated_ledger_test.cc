@@ -1,9 +1,10 @@
-// A worker whose ledger is behind, or of an earlier release.
+// A worker whose ledger is behind, of an earlier release, or short of an answer.
 #include <gtest/gtest.h>
 
 #include "system/lottery/bank/bank.h"
 #include "system/lottery/ledger/ledger_node.h"
 #include "system/lottery/worker/worker.h"
+#include "tests/system/lottery/ledger_proxy.h"
 #include "tests/system/lottery/services_world.h"
 
 namespace lottery_test {
@@ -49,10 +50,10 @@ class WorkerWithOutdatedLedger : public testing::Test {
     world.run_for(seconds(1));
   }
 
-  void start_worker() {
-    world.add("worker", [](env::Env& env) {
-      auto worker = std::make_shared<Worker>(
-          env, WorkerOptions{{{1, "outdated", false}}, {"bank", kHttpPort}, {}, {}});
+  void start_worker(const LedgerMembers& ledger = {{1, "outdated", false}}) {
+    world.add("worker", [ledger](env::Env& env) {
+      auto worker =
+          std::make_shared<Worker>(env, WorkerOptions{ledger, {"bank", kHttpPort}, {}, {}});
       worker->start();
       return worker;
     });
@@ -90,6 +91,24 @@ TEST_F(WorkerWithOutdatedLedger, ReportsARowThatFitsNothingAgainUntilItIsTaken) 
   ASSERT_EQ(strays(), 0U);
 
   outdated.knows_strays = true;
+  world.run_for(seconds(10));
+  EXPECT_EQ(strays(), 1U);
+}
+
+TEST_F(WorkerWithOutdatedLedger, ReportsARowThatFitsNothingAlthoughTheRefusalWasLost) {
+  bool loses_replies = true;
+  start_worker(add_ledger_proxy(world, [&](const LedgerCall& call, LedgerAnswers& answers) {
+    const auto* const commands = std::get_if<Proposals>(&call);
+    if (loses_replies && commands != nullptr && is_one_of<RecordSettlement>(commands->front())) {
+      answers.clear();
+    }
+  }));
+  const BankCall unknown{"charge", "p97.0", "charge-p97.0-1", 100, "visa"};
+  ASSERT_EQ(world.request("bank", request_of(unknown, {BankStep::Do::send}, 0)).status, 200);
+  world.run_for(seconds(10));
+  ASSERT_EQ(strays(), 0U);
+
+  loses_replies = false;
   world.run_for(seconds(10));
   EXPECT_EQ(strays(), 1U);
 }

@@ -64,6 +64,8 @@ env::awaitable<void> end(Worker* worker, env::Instant deadline) {
   co_await worker->drain(deadline);
 }
 
+env::awaitable<rpc::HttpResponse> unavailable() { co_return rpc::json_response(503, "{}"); }
+
 class SettlementBacklog : public WorkerTest {};
 
 TEST_F(SettlementBacklog, AFullFileIsFollowedByTheNextAtOnce) {
@@ -159,6 +161,28 @@ TEST_F(WorkerTest, APaymentRightAfterTheConfirmationOfARestoreDoesNotWait) {
   worker.take_leased(LedgerReply{world.insist(worker.lease().value())});
   world.run_for(milliseconds(500));
   EXPECT_EQ(world.moved.size(), 1U);
+}
+
+// The bank has lost the row that the ledger has settled, and the worker has not yet had a round.
+TEST_F(WorkerTest, AFirstRefundTellsTheBankWhatIsSettled) {
+  buy();
+  world.run_for(seconds(10));
+  world.host("worker-1").stop(simnet::StopKind::exit);
+  world.host("worker-2").stop(simnet::StopKind::exit);
+  std::string settled;
+  world.add("new-bank", [&settled](env::Env& env) {
+    return rpc::serve_http(env, kHttpPort, [&settled](const rpc::HttpRequest& request) {
+      settled = request.header(kSettledHeader);
+      return unavailable();
+    });
+  });
+  world.run_for(seconds(1));
+  Worker worker(world.probe(), {{{1, "ledger", false}}, {"new-bank", kHttpPort}, {}, {}});
+  const BankCalls calls{{{"refund", "p2.0", "refund-p2.0", 100, "visa"}}};
+  ASSERT_TRUE(worker.lease());
+  worker.take_leased(LedgerReply{Reply{200, rpc::encode(calls)}});
+  world.run_for(seconds(5));
+  EXPECT_EQ(settled, "1");
 }
 
 // As if the server that took the break or block had died before its EndPayments.
