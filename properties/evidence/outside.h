@@ -25,6 +25,7 @@ struct Setup {
   bool lacks_users = false;
   // App servers start without the payment provider, and get it later (Scenario::provider_from_s).
   bool adopts_provider = false;
+  bool begins_with_provider = false;  // so the built-in bank, whose money is not real, has no part
 };
 
 class Outside {

@@ -1,7 +1,8 @@
 // S4: a finished purchase either was paid exactly once and has its tickets, or was not paid (or was
 // refunded in full) and has none. That is: CONFIRMED <=> the bank holds its price <=> it has
 // exactly `count` tickets. With a payment provider, a dispute that the customer has won may stand
-// for the refund, and staff may refund a purchase that keeps its tickets.
+// for the refund, and staff may refund a purchase that keeps its tickets. If all servers have a
+// provider, a charge at the built-in bank pays for nothing.
 //
 // Oracle: purchase rows against the bank's journal after each entry that concerns them; tickets at
 // the end. Blind: money that arrives after a purchase ended is seen at the end only.
@@ -59,8 +60,15 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
   });
 }
 
-void SettlementOfPurchases::on_event(simnet::Time at, const env::EventRef&,
+void SettlementOfPurchases::on_event(simnet::Time at, const env::EventRef& event,
                                      const Evidence& evidence) {
+  if (const auto* moved = event.as<lottery::BankMoved>();
+      moved != nullptr && moved->movement.empty() && evidence.outside != nullptr &&
+      evidence.outside->setup().begins_with_provider) {
+    expect(evidence.reference.lost().contains(moved->reference), at,
+           "the {} for {} has gone to the built-in bank, and not to the provider", moved->kind,
+           moved->reference);
+  }
   for (const PurchaseRow& row : evidence.purchases) {
     check_money(at, row, evidence.reference);
   }

@@ -1,7 +1,8 @@
 // S32: a bank that forgets an idempotency key, although it promised to keep it, may charge once
 // more under it. Nobody can prevent that, so S3 does not count such a charge. The money has to be
 // on the user's balance at the end. So has the price of a purchase whose refund has failed at a
-// payment provider, once.
+// payment provider, once. So the provider must not get a second refund for that purchase: it would
+// carry it out, and the card may take it.
 //
 // Nobody can prevent the second charge when the bank forgets a key that it promised to keep, so S3
 // does not count it. Oracle: the bank knows from its journal when that happened; at the end the
@@ -21,6 +22,7 @@ class TakenAgain final : public Property {
 
  private:
   void check_failed_refunds(const FinalState& final, const Reference& reference);
+  void check_second_refunds(const FinalState& final, const Reference& reference);
 };
 
 // Whatever goes from the clearing account of a refund to a balance counts, under any id.
@@ -48,12 +50,24 @@ void TakenAgain::check_failed_refunds(const FinalState& final, const Reference& 
   }
 }
 
+// Simulated staff make the payments of `lost`, and may repeat their refunds.
+void TakenAgain::check_second_refunds(const FinalState& final, const Reference& reference) {
+  std::set<std::string> keys;
+  for (const auto& [movement, row] : reference.provider_rows()) {
+    if (row.kind == "refund" && !row.key.empty() && !reference.lost().contains(row.reference)) {
+      expect(keys.insert(row.key).second, final.at, "the lottery has refunded {} twice",
+             row.reference);
+    }
+  }
+}
+
 void TakenAgain::at_end(const FinalState& final, const Reference& reference) {
   if (!final.healed) {
     return;
   }
   if (!reference.provider_rows().empty()) {
     check_failed_refunds(final, reference);
+    check_second_refunds(final, reference);
   }
   std::map<std::int64_t, std::int64_t> given_back;
   store::Query query = final.furthest().books->query(

@@ -23,7 +23,8 @@ Setup setup_of(const Scenario& scenario, const Workload& workload) {
       .requests_per_server = scenario.requests_per_server,
       .is_slow = scenario.tick_ms > 200 || scenario.app_step_us > 15'000,
       .lacks_users = std::cmp_less(workload.intents(), scenario.users * scenario.intents_per_user),
-      .adopts_provider = scenario.provider_from_s > 0};
+      .adopts_provider = scenario.provider_from_s > 0,
+      .begins_with_provider = scenario.size.payments && scenario.provider_from_s == 0};
 }
 
 // `machines` need not be constructed yet.

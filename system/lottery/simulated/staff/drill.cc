@@ -5,6 +5,7 @@
 
 #include "system/env/async.h"
 #include "system/lottery/backoffice/reconciliation.h"
+#include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
@@ -158,7 +159,9 @@ env::awaitable<void> Drill::settle(std::size_t desk, StrayView stray) {
       stray.kind == "payout" || (way + desk) % 2 == 0 ? options_.customer : "";
   std::string target = "/settle";
   std::string body = rpc::encode(SettleStray{stray.movement, customer, clerk_at(desk), "a drill"});
-  co_await insist(desk, std::move(target), std::move(body));
+  const Reply reply = co_await insist(desk, std::move(target), std::move(body));
+  invariant(reply.status != 200 || rpc::decode<SettledStray>(reply.body).customer == customer,
+            "a desk confirms a settlement only if the money went where the clerk has asked");
 }
 
 env::awaitable<void> Drill::leave_old_records() {
