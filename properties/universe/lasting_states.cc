@@ -182,12 +182,17 @@ void enter_lasting_state(std::string_view name, Scenario& scenario) {
 }
 
 std::vector<Scenario> in_lasting_states(const Scenario& scene) {
-  if (!scene.scene || !scene.scene->state.empty() || scene.scene->is_random ||
+  if (!scene.scene || !scene.scene->state.empty() ||
       scene.drill() == lottery::DrillKind::old_records) {
     return {};
   }
   std::vector<Scenario> all;
   for (const LastingState& state : kStates) {
+    const bool is_silent_already =
+        has_mood(scene, "payments.event_lost_ppm") || has_mood(scene, "bank.settlement_lag_ms");
+    if (scene.scene->is_random && (state.name != kSilentState || is_silent_already)) {
+      continue;
+    }
     Scenario& changed = all.emplace_back(scene);
     changed.name += "_" + std::string(state.name);
     changed.scene = scene.scene;

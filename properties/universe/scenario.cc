@@ -191,6 +191,12 @@ const std::string& shipped_text(const std::string& name, const std::string& wher
   return found->second;
 }
 
+faults::Json shipped_json(const std::string& name, const std::string& where) {
+  const std::optional<Scenario> scene =
+      shipped_scenarios().contains(name) ? std::nullopt : shipped_scene_in_state(name);
+  return scene ? to_json(*scene) : rpc::parse(shipped_text(name, where));
+}
+
 Scenario read(const faults::Json& json, const std::string& where) {
   faults::Fields fields(json, where);
   fields.integer("version", 1, 1);
@@ -275,7 +281,7 @@ Scenario scenario_from_json(const faults::Json& given, const std::string& where)
   faults::Json json = given;
   while (json.is_object() && json.contains("like")) {  // a shipped scenario may have it too
     faults::Json own = std::move(json);
-    json = rpc::parse(shipped_text(faults::Fields(own, where).text("like"), where + ": like"));
+    json = shipped_json(faults::Fields(own, where).text("like"), where + ": like");
     own.erase("like");
     json.update(own);
   }
@@ -397,13 +403,7 @@ Scenario load_scenario(const std::string& name_or_file) {
   if (file) {
     return scenario_from_json(faults::read_json_file(name_or_file), name_or_file);
   }
-  if (!shipped_scenarios().contains(name_or_file)) {
-    if (std::optional<Scenario> scene = shipped_scene_in_state(name_or_file)) {
-      return std::move(*scene);
-    }
-  }
-  return scenario_from_json(rpc::parse(shipped_text(name_or_file, "--scenario")),
-                            name_or_file + ".json");
+  return scenario_from_json(shipped_json(name_or_file, "--scenario"), name_or_file + ".json");
 }
 
 }  // namespace properties

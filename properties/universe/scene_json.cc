@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "properties/universe/lasting_states.h"
 #include "properties/universe/workload.h"
 
 namespace properties {
@@ -17,6 +18,9 @@ Scene scene_from_json(const faults::Json& json, const std::string& where,
   scene.drill_at_s = fields.integer_or("drill_at_s", 0, 0, faults::kDay_ms / 1000);
   scene.is_random = fields.boolean_or("random", false);
   scene.state = fields.text_or("state", "");
+  if (!scene.state.empty() && std::ranges::count(lasting_state_names(), scene.state) == 0) {
+    fields.fail("state", "silent, outage, backlog, pending, forgotten or smallest");
+  }
   const auto* const name = std::ranges::find(lottery::kDrillNames, fields.text_or("drill", "none"));
   if (name == lottery::kDrillNames.end()) {
     fields.fail("drill", "none, refunds, restore, many_restores, contract or old_records");

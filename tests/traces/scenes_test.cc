@@ -63,6 +63,13 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"many_restores", {"drill.restore_confirmed", "desk.stray_charge_refunded"}},
       {"payout_doubt", {"cashier.outcome_unknown"}},
       {"provider_contract", {"contract.refunded_by_hand", "contract.list_read_backwards"}},
+      {"restore_rivals", {"drill.restore_confirmed", "desk.stray_charge_refunded"}},
+      {"refund_balance", {"provider_lane.refunded_to_the_balance"}},
+      {"refund_errors", {"provider_lane.refund_failed", "cashier.outcome_unknown"}},
+      {"late_refund", {"archive.purchase_stayed"}},
+      {"payout_pause", {"client.won"}},
+      {"payout_clock", {"desk.payout_may_be_on_its_way"}},
+      {"first_payments", {"saga.sold_out"}},
       {"old_records_bank", {}},
       {"old_records_provider", {}}};
   EXPECT_EQ(cli::shipped_scenes().size(), probes.size());
@@ -79,7 +86,13 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
   }
 }
 
-TEST(Scenes, EachLastingStateHoldsAndIsReached) {
+TEST(Scenes, EachHoldsInEachLastingState) {
+  for (const properties::Scenario& scene : cli::scenes_of(properties::load_scenario("mixed"))) {
+    EXPECT_EQ(play_scene(scene.name).report.verdict, properties::Verdict::holds) << scene.name;
+  }
+}
+
+TEST(Scenes, TheLastingStatesAreReached) {
   const std::map<std::string, std::string> probes{
       {"refund_outage", "cashier.leaves_the_provider_alone"},
       {"payout_bank_outage", "bank.overloaded"},
@@ -105,6 +118,12 @@ TEST(Scenes, ASceneInAStateGetsNoFurtherOne) {
       EXPECT_EQ(cli::scenes_of(read).size(), 1U) << scene.name;
     }
   }
+  EXPECT_EQ(properties::load_scenario("many_restores_silent").name, "many_restores_silent");
+  faults::Json copy =
+      properties::to_json(properties::scenario_from_json({{"like", "refund_outage"}}, "copy"));
+  EXPECT_EQ(copy["scene"]["state"], "outage");
+  copy["scene"]["state"] = "outag";
+  EXPECT_THROW(properties::scenario_from_json(copy, "copy"), faults::InputError);
   for (const char* const name : {"refund_silent_outage", "tiny_outage", "refund_flood"}) {
     cli_test::expect_refused({"run", "--scenario", name}, "there is no scenario");
   }
