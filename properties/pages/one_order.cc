@@ -1,7 +1,8 @@
 // S56: one order of a user is one order in the ledger, whichever layer has repeated it: the user,
 // the browser, the website, an edge or an app server. So each reservation and payout has a key that
 // its user has announced, or that follows from the key of a form, and a form causes no more than it
-// says. S3 and S31 judge the rest of the way, from the ledger to the bank or provider.
+// says. Likewise a correction of a balance has the id and amount that staff have announced. S3 and
+// S31 judge the rest of the way, from the ledger to the bank or provider.
 //
 // Oracle: the commands of the log; the intents and forms of the users. Blind: audits; how often a
 // limit is set, because the website gives that a new key each time.
@@ -9,6 +10,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "properties/evidence/property.h"
@@ -89,11 +91,16 @@ class OneOrder final : public OccasionalProperty {
       announced_[intent->user].insert(intent->key);
     } else if (const auto* payout = event.as<lottery::WithdrawalAsked>()) {
       announced_[payout->user].insert(payout->key);
+    } else if (const auto* asked = event.as<lottery::CorrectionAsked>()) {
+      corrections_[asked->staff].emplace(asked->customer, asked->id, asked->amount);
     } else if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
       orders_[ordered->user].push_back({ordered->action, lottery::parse_form(ordered->form)});
     }
     for (const Folded& folded : evidence.reference.folded()) {
       for (const lottery::Command& command : folded.entry.commands) {
+        if (const auto* correction = std::get_if<lottery::CorrectBalance>(&command)) {
+          judge_correction(at, *correction);
+        }
         std::visit(
             [&](const auto& each) {
               if constexpr (requires {
@@ -114,6 +121,15 @@ class OneOrder final : public OccasionalProperty {
     lottery::Fields fields;
     std::set<std::string> keys = {};  // of its commands
   };
+
+  void judge_correction(simnet::Time at, const lottery::CorrectBalance& command) {
+    if (const auto asked = corrections_.find(command.staff); asked != corrections_.end()) {
+      expect(asked->second.contains({command.customer, command.id, command.amount}), at, [&] {
+        return "the log has a correction that " + command.staff +
+               " has not asked for: " + rpc::encode(command);
+      });
+    }
+  }
 
   template <class Command>
   void judge(simnet::Time at, const Command& command) {
@@ -148,6 +164,8 @@ class OneOrder final : public OccasionalProperty {
 
   std::map<std::string, std::set<std::string>> announced_;  // the keys of each user of the API
   std::map<std::string, std::vector<Order>> orders_;        // of each player
+  // Of each member of the staff: the customer, id and amount.
+  std::map<std::string, std::set<std::tuple<std::string, std::string, std::int64_t>>> corrections_;
 };
 
 template Checker make_property<OneOrder>(const SharedEvidence&);

@@ -84,6 +84,16 @@ struct AccountAnswered {
 };
 BOOST_DESCRIBE_STRUCT(AccountAnswered, (), (user, request, refused, login, recovery_codes))
 
+// One of the staff wants this correction of a balance to be booked once.
+struct CorrectionAsked {
+  static constexpr std::string_view kEventName = "staff.correction";
+  std::string staff;
+  std::string customer;
+  std::string id;
+  std::int64_t amount = 0;
+};
+BOOST_DESCRIBE_STRUCT(CorrectionAsked, (), (staff, customer, id, amount))
+
 // One of the staff opens a page of the back office (deed: look) or sends one of its forms. `id`:
 // what that is about. Each sending has a reason of its own.
 struct ClerkAsked {

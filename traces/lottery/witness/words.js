@@ -7,6 +7,7 @@ function add_words(table, words) {
 
 add_words(EVENT_WORDS, {
   "player.ordered": function (f) { return "fills in the form " + f.action; },
+  "staff.correction": function (f) { return "wants the balance of " + f.customer + " corrected by " + money(f.amount) + ", as " + f.id; },
   "visitor.came": function (f) { return "takes the name " + f.user; },
   "account.asked": function (f) { return "sends request " + f.request + " (" + f.deed + ")"; },
   "account.answered": function (f) { return "request " + f.request + (f.refused ? " has its " + f.refused + " refused" : " is accepted"); },
@@ -19,4 +20,13 @@ add_words(EVENT_WORDS, {
   "contract.call_ended": function (f) { return "learns from " + f.call + " that " + f.key + " is " + f.standing; },
   "contract.list_read": function (f) { return "has read the provider's list " + f.direction + " to its end"; },
   "tester.got": function (f) { return "gets a " + f.status + " for " + f.request; },
+});
+
+add_words(SETTINGS, {
+  "payments.gateway_ppm": function (value) { return "has its gateway fail " + percent(value) + " of requests, carried out or not"; },
+  "payments.turned_away_ppm": function (value) { return "turns away " + percent(value) + " of requests"; },
+  "payments.invalid_ppm": function (value) { return "answers " + percent(value) + " of requests with 400, and does nothing"; },
+  "payments.again_ppm": function (value) { return "fails " + percent(value) + " of the requests that follow an error"; },
+  "payments.balance_low_ppm": function (value) { return "lacks the funds for " + percent(value) + " of transfers"; },
+  "payments.row_late_ppm": function (value) { return "lists " + percent(value) + " of its movements behind later ones"; },
 });

@@ -99,6 +99,8 @@ env::awaitable<void> Warden::correct_balance(std::string user) {
                          static_cast<std::int64_t>(env_.random("warden.amount") % 800) - 300,
                          kWarden, "a mistake"};
   for (int step = 0; step < 2; ++step) {
+    const CorrectionAsked asked{kWarden, command.customer, command.id, command.amount};
+    env_.emit(asked);
     env::awaitable<Reply> asking = insist(kWarden, "balance", rpc::encode(command));
     co_await std::move(asking);
     co_await env::sleep_for(env_, std::chrono::seconds(1));
