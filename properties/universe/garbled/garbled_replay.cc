@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <functional>
 
-#include "properties/evidence/book_comparison.h"
 #include "properties/evidence/reply_difference.h"
 #include "properties/reference/replies.h"
 #include "properties/universe/garbled/garbler.h"
+#include "properties/universe/garbled/origin.h"
 #include "properties/universe/garbled/stray_facts.h"
 #include "system/lottery/ledger/ledger_reads.h"
 #include "system/lottery/protocol/entry_codec.h"
@@ -94,13 +94,6 @@ void garble_behind(std::vector<lottery::Entry>& entries, Garbler& garbler, simne
   }
 }
 
-std::string garbled_text(const lottery::Command& command) {
-  constexpr std::size_t kShown_bytes = 600;
-  lottery::Entry alone;
-  alone.commands = {command};
-  return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
-}
-
 std::vector<lottery::LedgerQuery> queries_of_rows(const lottery::Entry& entry) {
   std::vector<lottery::LedgerQuery> all;
   for (const lottery::Command& command : entry.commands) {
@@ -157,12 +150,13 @@ std::string read_difference(const std::vector<lottery::LedgerQuery>& queries,
   return {};
 }
 
+using AddTo = std::function<void(lottery::Entry&, const ReferenceLedger&)>;
+
 // Empty: there is none.
 // `add_to` may add commands to an entry, given the state before it. The rows of the provider among
 // them are then also read before they are booked.
-std::string first_difference(
-    std::vector<lottery::Entry>& entries, std::uint64_t& compared,
-    const std::function<void(lottery::Entry&, const ReferenceLedger&)>& add_to = {}) {
+std::string noticed_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared,
+                               const AddTo& add_to) {
   store::Database books({":memory:", ""});
   lottery::LedgerState ledger(books);
   ReferenceLedger reference;
@@ -193,13 +187,15 @@ std::string first_difference(
       return difference;
     }
   }
-  for (const Differences& found : {compare_accounts(read_accounts(books), reference.books()),
-                                   compare_rest(books, reference)}) {
-    if (found.count > 0) {
-      return found.first.front();
-    }
-  }
-  return {};
+  return books_difference(books, reference);
+}
+
+// A difference may be noticed long after the command that has made it.
+std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared,
+                             const AddTo& add_to = {}) {
+  const std::string noticed = noticed_difference(entries, compared, add_to);
+  const std::string origin = noticed.empty() ? "" : origin_of_difference(entries);
+  return origin.empty() ? noticed : noticed + "; the books first differ " + origin;
 }
 
 std::vector<lottery::Entry> entries_of(const std::map<std::int64_t, std::string>& log) {
