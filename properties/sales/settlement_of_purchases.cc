@@ -44,7 +44,8 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
     return;
   }
   bool is_right = bank.net() == due;
-  if (const auto refund = payments.find("refund-" + row.id); refund != payments.end()) {
+  const auto refund = payments.find("refund-" + row.id);
+  if (refund != payments.end()) {
     // A refund that has failed afterwards is owed in another way, which S32 judges.
     const std::string& outcome = refund->second.state;
     const std::int64_t kept = bank.net() + bank.unrefunded;
@@ -56,7 +57,8 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
     return about(row) + ", priced " + lottery::money(row.price) + ", but the bank holds " +
            lottery::money(bank.net()) + ": captured " + lottery::money(bank.captured) + " in " +
            std::to_string(bank.charges) + " charges, refunded " + std::to_string(bank.refunded) +
-           (from_balance ? "; it was paid from the balance" : "");
+           (from_balance ? "; it was paid from the balance" : "") +
+           (refund != payments.end() ? "; the ledger's refund is " + refund->second.state : "");
   });
 }
 

@@ -45,7 +45,7 @@ function calls_text(kind, f, all) {
 }
 
 var EFFECTS = { lose: "loses the ", hold: "holds the " };
-function at_call_text(kind, f, all) {
+function at_call_text(kind, f, all, setting) {
   var call = f.at_call, step = (f.value > 0 ? "+" : "") + f.value / 1000 + " s";
   var served = (call.request ? " for request " + call.request : "") +
     (call.serving ? (call.request ? " of " : " for ") + shortened(call.serving, 60) : "");
@@ -53,7 +53,8 @@ function at_call_text(kind, f, all) {
   var site = names_of(call.callers, 2, all) + " → " + names_of(call.callees, 2, all) + " " + named;
   if (kind !== "call_error") {
     var where = f.peers ? " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all) : " on " + names_of(f.hosts, 3, all);
-    return kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where +
+    var what = setting ? names_of(f.hosts, 2, all) + " " + setting : kind.replace(/_/g, " ") + (kind === "clock_jump" ? " of " + step : "") + where;
+    return what +
       (call.after_us > 2000 ? ", " + lasting(call.after_us) + " after the " : ", at the ") + call.moment + " of " + site;
   }
   var is_lock = call.callers[0] === call.callees[0] && /^(read|write|commit) \//.test(call.operation);
@@ -77,7 +78,7 @@ function span_text(family, kind, detail, all, setting) {
   if (family === "leader") return "leads " + kind;
   if (family !== "fault") return detail + " is " + kind;
   if (!f) return words;
-  if (f.at_call) return at_call_text(kind, f, all);
+  if (f.at_call) return at_call_text(kind, f, all, setting);
   if (f.peers) return words + " between " + names_of(f.hosts, 3, all) + " and " + names_of(f.peers, 3, all);
   if (f.regions) return words + " " + f.regions.join(", ");
   if (kind === "power_cut_when") return "power cut on " + names_of(f.hosts, 3, all) + ", " + counted(f.value, "disk call") + " after " + f.name;

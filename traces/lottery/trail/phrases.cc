@@ -109,14 +109,17 @@ std::string Phrases::value_of(const std::string& name, const Json& value, Filter
   if (!value.is_array()) {
     return value.is_string() ? value.get<std::string>() : story::dumped(value);
   }
+  constexpr std::size_t kShortList = 3;
+  const bool is_short = subject_.references().empty() && value.size() <= kShortList;
   std::vector<std::string> items;
   for (const Json& item : value) {
-    if (item.is_number() || subject_.is_named_in(item)) {
+    if (item.is_number() || subject_.is_named_in(item) || is_short) {
       items.push_back(value_of("", item, is_shown));
     }
   }
   if (const std::size_t others = value.size() - items.size(); others > 0) {
-    items.push_back(fmt::format("{} for others", others));
+    items.push_back(
+        fmt::format("{} {}", others, subject_.references().empty() ? "items" : "for others"));
   }
   return fmt::format("[{}]", fmt::join(items, ", "));
 }
@@ -144,7 +147,9 @@ std::string Phrases::request_of(const Command& command) const {
       rest.erase("purchase");
     }
   }
-  rest.erase("movement");
+  if (rest.value("type", "") == "record_movement") {
+    rest.erase("movement");
+  }
   return text + in_braces(members_of(rest, is_shown_of_command));
 }
 
@@ -193,10 +198,30 @@ std::string Phrases::request_of(const calls::Call& call) const {
   if (body.is_object() && body.contains("outcome")) {
     return "the event" + in_braces(members_of(body, is_shown_of_bank));
   }
+  if (body.is_object() && body.contains("staff")) {  // a request to a desk
+    return text + in_braces(members_of(body, is_shown_of_command));
+  }
+  // A request to the built-in bank. A deadline that is missing may be the mistake.
+  if (body.is_object() && body.contains("reference") && body.contains("amount")) {
+    const Json deadline = body.value("not_after_us", Json(0));
+    return text + fmt::format(" {{amount={}, not_after={}}}", story::dumped(body["amount"]),
+                              deadline == 0 ? "none"
+                                            : value_of("not_after_us", deadline, is_shown_of_bank));
+  }
   std::smatch amount;
   return std::regex_search(request.body, amount, kAmount)
              ? text + in_braces("amount=" + amount.str(1))
              : text;
+}
+
+std::string Phrases::read_of(const calls::Call& call) const {
+  const calls::Row row =
+      call.answer && !call.answer->rows.empty() ? call.answer->rows[0] : calls::Row();
+  const Json body = Json::parse(row.size() > 1 ? row[1].value_or("") : "", nullptr, false);
+  return fmt::format("{} {} → {}{}", call.request.operation,
+                     call.request.parameters.at(0).value.value_or(""),
+                     row.empty() ? "no answer" : row[0].value_or(""),
+                     body.is_object() ? in_braces(members_of(body, is_shown_of_lease)) : "");
 }
 
 std::string Phrases::answer_of(const calls::Request& request, const calls::Answer& answer) const {

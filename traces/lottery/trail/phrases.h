@@ -21,6 +21,8 @@ class Phrases {
   std::string reply_of(const Command& command) const;
   // "POST /v1/refunds, key refund-p6.0 {amount=499}"
   std::string request_of(const calls::Call& call) const;
+  // "read money p6.0 → 200 {state=CONFIRMED}". REQUIRES: it is a read of the ledger.
+  std::string read_of(const calls::Call& call) const;
   // "200 {id=re_60fc, status=pending}"
   std::string answer_of(const calls::Request& request, const calls::Answer& answer) const;
 

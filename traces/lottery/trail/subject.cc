@@ -75,17 +75,20 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
   std::set<std::string> draws = matches_of(R"(\bdraw-\d+)", violation.what);
   is_about_stock_ = std::ranges::count(kAboutStock, violation.property) != 0 ||
                     violation.what.find("STOCK[") != std::string::npos;
-  if (references_.empty() && !is_about_stock_ && users_.empty()) {
-    add_references_in(mentioned_commands(violation, entries));
+  if (references_.empty() && users_.empty()) {
+    add_references_in(is_about_stock_ ? "" : mentioned_commands(violation, entries));
+    add_purchases_changed_by_mentioned_entries(story, violation);
   }
-  if (references_.empty() || is_about_stock_) {
+  const bool has_all_of_draw =
+      is_about_stock_ && (references_.empty() || violation.property != "S5");
+  if (references_.empty() || has_all_of_draw) {
     ids_.merge(draws);
   }
   if (references_.empty()) {
     ids_.insert(users_.begin(), users_.end());
   }
   for (const story::PurchaseChange& change : story.purchases) {
-    if (ids_.contains(change.user) || (is_about_stock_ && ids_.contains(change.draw))) {
+    if (ids_.contains(change.user) || (has_all_of_draw && ids_.contains(change.draw))) {
       references_.insert(change.purchase);
     }
   }
@@ -119,6 +122,16 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
 
 void Subject::add_references_in(std::string_view text) {
   references_.merge(matches_of(R"(\b[pw]\d+\.\d+)", text));
+}
+
+// An entry may change purchases that its commands do not name, as when their holds run out.
+void Subject::add_purchases_changed_by_mentioned_entries(const story::Story& story,
+                                                         const story::Violation& violation) {
+  for (const story::PurchaseChange& change : story.purchases) {
+    if (violation.mentions && violation.mentions->entries.contains(change.entry)) {
+      references_.insert(change.purchase);
+    }
+  }
 }
 
 // Each item of a list is judged by itself.

@@ -6,6 +6,7 @@
 
 #include "properties/catalogue.h"
 #include "system/bank/money.h"
+#include "system/lottery/protocol/session_messages.h"
 #include "traces/lottery/trail/phrases.h"
 #include "traces/lottery/trail/rows.h"
 #include "traces/story/call_rows.h"
@@ -20,9 +21,11 @@ using story::Time_us;
 
 constexpr std::size_t kLines = 24;  // a last one may say that the run is over
 constexpr std::size_t kRecords = 3;
+constexpr Time_us kAtOnce_us = 100'000;  // from an answer to the command that rests on it
 
-// Beside the outcomes, these judge commands and calls about money.
-constexpr auto kAboutMoney = std::to_array<std::string_view>({"S5", "S7", "S21", "S47"});
+// Beside the outcomes, these judge commands and calls about money or prizes.
+constexpr auto kAboutMoney =
+    std::to_array<std::string_view>({"S5", "S7", "S12", "S21", "S47", "S76"});
 
 constexpr auto kConclusions = std::to_array<std::string_view>(
     {"end_bank_calls", "return_payout", "settle_stray", "confirm_restore"});
@@ -33,10 +36,12 @@ bool is_about_money(const std::string& property) {
          (row->is_about_outcomes() || std::ranges::count(kAboutMoney, property) != 0);
 }
 
-// These name purchases or users, but move no money.
-bool is_housekeeping(const std::string& type) {
-  return type.ends_with("_job") || type == "lease_jobs" || type == "session_put" ||
-         type == "ack_outbox";
+// These name purchases or users, but move no money. The ledger's own notes are claims and counts on
+// which payments depend.
+bool is_housekeeping(const Command& command) {
+  const std::string type = command.request.value("type", "");
+  return type.ends_with("_job") || type == "lease_jobs" || type == "ack_outbox" ||
+         (type == "session_put" && command.request.value("user", "") != lottery::kLedgerItself);
 }
 
 class TrailMaker {
@@ -104,6 +109,10 @@ class TrailMaker {
                                             bank::money(free - was), bank::money(free))
                               : fmt::format("{} free", free));
       }
+      const std::int64_t unsold = std::exchange(unsold_[it.account], it.posted);
+      if (is_shown && it.unit != "money" && unsold != 0 && it.posted > unsold) {
+        changes.push_back(fmt::format("the unsold stock grows from {} to {}", unsold, it.posted));
+      }
     }
     return changes;
   }
@@ -120,7 +129,7 @@ class TrailMaker {
       return subject_.is_named_in(row);
     }
     return type.ends_with("_restore") || type == "mark_restored" ||
-           (!is_housekeeping(type) &&
+           (!is_housekeeping(command) &&
             (subject_.is_named_in(command.request) || subject_.is_named_in(command.reply)));
   }
 
@@ -143,8 +152,7 @@ class TrailMaker {
     if (shown.empty() && !changes.empty()) {
       choose([&](const Command& it) {
         const bool is_of_another_user = it.request.contains("user");
-        return !is_housekeeping(it.request.value("type", "")) && !is_lease(&it) &&
-               !is_of_another_user;
+        return !is_housekeeping(it) && !is_lease(&it) && !is_of_another_user;
       });
     }
     const auto last_write = std::find_if(shown.rbegin(), shown.rend(), [&](const Command* it) {
@@ -185,7 +193,6 @@ class TrailMaker {
   // once, so a call counts only if it is about the subject. But the commands that conclude from an
   // absence may rest on any list.
   void note_basis_of(const Command& command, const story::CallRow& proposal, Kind kind) {
-    constexpr Time_us kAtOnce_us = 100'000;
     const std::string type = command.request.value("type", "");
     const bool may_rest_on_absence = std::ranges::count(kConclusions, type) != 0;
     const bool copies_a_row = type == "record_movement" || type == "record_settlement";
@@ -205,6 +212,28 @@ class TrailMaker {
     }
     if (basis) {
       bases_[*basis] = std::max(bases_[*basis], copies_a_row ? Kind::lease : kind);
+    } else {
+      add_reads_before(proposal, kind);
+    }
+  }
+
+  // A command that follows no answer of the bank rests on what its proposer has read in the ledger.
+  void add_reads_before(const story::CallRow& proposal, Kind kind) {
+    for (std::size_t i = 0; i < calls_.size(); ++i) {
+      const story::CallRow& row = calls_[i];
+      const calls::Request& request = (*story_.calls)[i].request;
+      if (row.caller == proposal.caller && row.protocol == calls::Protocol::rpc &&
+          request.only_reads() && row.returned_us != story::kNever &&
+          row.returned_us <= proposal.sent_us && row.returned_us + kAtOnce_us >= proposal.sent_us &&
+          subject_.is_named_in(std::string_view(request.parameters.at(0).value.value_or(""))) &&
+          !bases_.contains(i)) {
+        bases_[i] = kind;
+        add({.at_us = row.returned_us,
+             .who = story_.hosts[row.caller].name,
+             .what = phrases_.read_of((*story_.calls)[i]),
+             .more = ""},
+            "request", kind);
+      }
     }
   }
 
@@ -224,8 +253,12 @@ class TrailMaker {
     for (std::size_t i = 0; i < calls_.size(); ++i) {
       const story::CallRow& row = calls_[i];
       const calls::Call& call = (*story_.calls)[i];
-      if (!row.is_http() || !(is_bank(row.caller) || is_bank(row.callee)) ||
-          row.sent_us > violation_.at_us || !(bases_.contains(i) || is_about_subject(i))) {
+      const bool is_to_desk = call.request.body.find(R"("staff")") != std::string::npos;
+      const bool is_poll = call.request.text.starts_with("GET /v1/balance_transactions") ||
+                           call.request.text.starts_with("GET /v1/settlement");
+      if (!row.is_http() || !(is_bank(row.caller) || is_bank(row.callee) || is_to_desk) ||
+          row.sent_us > violation_.at_us ||
+          !(bases_.contains(i) || (!is_poll && is_about_subject(i)))) {
         continue;
       }
       const bool is_answered = call.answer && !row.is_unanswered();
@@ -245,8 +278,16 @@ class TrailMaker {
            .what = (is_event ? "sends " : "") + phrases_.request_of(call) +
                    (is_event && !has_failed ? "" : " → " + answer),
            .more = ""},
-          "request", kind);
+          event_of(row), kind);
     }
+  }
+
+  // As the general explanation names the step.
+  std::string event_of(const story::CallRow& row) const {
+    if (!is_bank(row.callee) || story_.hosts[row.caller].role != "app") {
+      return "request";
+    }
+    return story_.hosts[row.callee].role == "bank" ? "worker.bank_call" : "worker.provider_call";
   }
 
   void add_events() {
@@ -256,7 +297,8 @@ class TrailMaker {
       const bool moves = event.name == "bank.moved" && is_named;
       const bool is_of_staff =
           event.name == "restore.ended" ||
-          (is_named && (event.name.starts_with("clerk.") || event.name.starts_with("restore.")));
+          (is_named && (event.name.starts_with("clerk.") || event.name.starts_with("staff.") ||
+                        event.name.starts_with("restore.")));
       const bool is_restart =
           event.name == "ledger.recovered" && story::member_of(event, "applied_index") != "0";
       if (event.at_us <= violation_.at_us && (moves || is_of_staff || is_restart) &&
@@ -313,6 +355,7 @@ class TrailMaker {
   std::set<std::string> told_;                    // commands with their replies, and movements
   std::map<std::string, std::string> states_;     // of purchases
   std::map<std::string, std::int64_t> balances_;  // of accounts, less what is pending
+  std::map<std::string, std::int64_t> unsold_;    // of accounts, with what is pending
 };
 
 }  // namespace
