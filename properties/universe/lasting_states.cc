@@ -82,6 +82,7 @@ void shorten_pages(Scenario& scene) {
 void fall_silent(Scenario& scene) {
   if (!has_provider(scene)) {
     set(scene, "bank.settlement_lag_ms", kLag_ms);
+    scene.thresholds.emplace("bank.settlement_rows", 2);
     return;
   }
   set(scene, "payments.event_lost_ppm", kAlways_ppm);
