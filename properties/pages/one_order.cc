@@ -140,7 +140,8 @@ class OneOrder final : public OccasionalProperty {
     if constexpr (std::is_same_v<Command, lottery::Hold> ||
                   std::is_same_v<Command, lottery::Withdraw>) {
       if (const auto keys = announced_.find(command.user); keys != announced_.end()) {
-        expect(keys->second.contains(command.key), at, unasked);
+        expect(keys->second.contains(command.key), at,
+               [&] { return unasked() + "; its key is none of the user's"; });
       }
     }
     const auto orders = orders_.find(command.user);
@@ -150,7 +151,11 @@ class OneOrder final : public OccasionalProperty {
     const auto order = std::ranges::find_if(orders->second, [&](const Order& one) {
       return OrderForm{one.action, one.fields}.asks_for(command);
     });
-    expect(order != orders->second.end(), at, unasked);
+    expect(order != orders->second.end(), at, [&] {
+      const Order& last = orders->second.back();
+      return unasked() + "; the last form was " + last.action + ", with the key " +
+             lottery::field(last.fields, "key");
+    });
     if (order != orders->second.end() && order->action != "/limits") {
       order->keys.insert(command.key);
       // The key of a break does not show its form, so all count towards the first.

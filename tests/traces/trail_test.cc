@@ -46,7 +46,7 @@ class MoneyTrail : public testing::Test {
 
 TEST_F(MoneyTrail, KeysAreShownUpToWhereTheyDiffer) {
   expect_explained("M25", explain("M25-fresh-key-per-try.json"),
-                   {R"(POST /v1/charges, key charge-p[\d.]+-1 \S+ → no answer)",
+                   {R"(POST /v1/charges, key charge-p[\d.]+-1 \{[^}]*\} → no answer)",
                     R"(POST /v1/charges, key charge-p[\d.]+-1-2 )"});
 }
 

@@ -27,6 +27,43 @@ std::pair<std::size_t, std::string> first_differing(std::vector<lottery::Entry>&
   return {};
 }
 
+std::string short_text(const lottery::Command& command) {
+  constexpr std::size_t kShown_bytes = 240;
+  return lottery::command_to_json(command)
+      .dump(-1, ' ', false, rpc::Json::error_handler_t::replace)
+      .substr(0, kShown_bytes);
+}
+
+// The last accepted commands before the final one that concern its purchase, payment or user. Only
+// one of each type is kept, so that a frequent type does not hide the others.
+std::string history_of_last_command(const std::vector<lottery::Entry>& entries) {
+  constexpr std::size_t kShown = 6;
+  const rpc::Json last = lottery::command_to_json(entries.back().commands.back());
+  std::string id;
+  for (const char* const member : {"purchase", "payment", "payout", "user", "customer"}) {
+    id = id.empty() ? last.value(member, "") : id;
+  }
+  store::Database books({":memory:", ""});
+  lottery::LedgerState ledger(books);
+  std::vector<lottery::Command> found;
+  for (const lottery::Entry& entry : entries) {
+    const std::vector<lottery::Reply> replies = ledger.apply(entry);
+    for (std::size_t i = 0; i + (&entry == &entries.back() ? 1 : 0) < replies.size(); ++i) {
+      const lottery::Command& command = entry.commands[i];
+      if (!id.empty() && replies[i].status < 300 &&
+          (short_text(command) + replies[i].body).find('"' + id + '"') != std::string::npos) {
+        std::erase_if(found, [&](const auto& it) { return it.index() == command.index(); });
+        found.push_back(command);
+      }
+    }
+  }
+  std::string text;
+  for (std::size_t i = found.size() - std::min(found.size(), kShown); i < found.size(); ++i) {
+    text += (text.empty() ? "; earlier commands about it: " : ", ") + short_text(found[i]);
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string garbled_text(const lottery::Command& command) {
@@ -55,7 +92,7 @@ std::string origin_of_difference(std::vector<lottery::Entry> entries) {
     entries.back().commands.push_back(command);
     if (const std::string found = first_differing(entries, entries.size() - 1).second;
         !found.empty()) {
-      return "after " + garbled_text(command) + ": " + found;
+      return "after " + short_text(command) + ": " + found + history_of_last_command(entries);
     }
   }
   return {};

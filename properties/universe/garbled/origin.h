@@ -15,8 +15,9 @@ std::string garbled_text(const lottery::Command& command);
 // Empty: there is none.
 std::string books_difference(store::Database& books, const ReferenceLedger& reference);
 
-// "after COMMAND: DIFFERENCE". Empty: they are equal after each entry. It compares all rows after
-// each entry, so it is only for a log that is known to fail.
+// "after COMMAND: DIFFERENCE", with the earlier commands about the same thing. Empty: they are
+// equal after each entry. It compares all rows after each entry, so it is only for a log that is
+// known to fail.
 std::string origin_of_difference(std::vector<lottery::Entry> entries);
 
 }  // namespace properties

@@ -72,6 +72,12 @@ bool is_shown_of_bank(const std::string& name, const Json& value) {
          (name == "data" || (!is_blank(value) && value != false && value != "available"));
 }
 
+// By these the lottery decides whether an item of a list is the one that it looks for.
+bool is_shown_of_item(const std::string& name, const Json& value) {
+  return name == "amount" || (name == "metadata" && !is_blank(value)) ||
+         is_shown_of_bank(name, value);
+}
+
 // The member that says what a command is about.
 std::string subject_member(const Json& command) {
   for (const char* const name : {"payment", "bank_key", "purchase", "payout", "draw"}) {
@@ -114,7 +120,7 @@ std::string Phrases::value_of(const std::string& name, const Json& value, Filter
   std::vector<std::string> items;
   for (const Json& item : value) {
     if (item.is_number() || subject_.is_named_in(item) || is_short) {
-      items.push_back(value_of("", item, is_shown));
+      items.push_back(value_of("", item, name == "data" ? is_shown_of_item : is_shown));
     }
   }
   if (const std::size_t others = value.size() - items.size(); others > 0) {

@@ -40,7 +40,8 @@ bool is_about_money(const std::string& property) {
 // which payments depend.
 bool is_housekeeping(const Command& command) {
   const std::string type = command.request.value("type", "");
-  return type.ends_with("_job") || type == "lease_jobs" || type == "ack_outbox" ||
+  return type.ends_with("_job") || type.ends_with("_lock") || type == "lease_jobs" ||
+         type == "ack_outbox" || type == "put_plan" ||
          (type == "session_put" && command.request.value("user", "") != lottery::kLedgerItself);
 }
 
@@ -151,7 +152,8 @@ class TrailMaker {
     choose([&](const Command& it) { return concerns(it); });
     if (shown.empty() && !changes.empty()) {
       choose([&](const Command& it) {
-        const bool is_of_another_user = it.request.contains("user");
+        const std::string user = it.request.value("user", "");
+        const bool is_of_another_user = !user.empty() && !subject_.has_user(user);
         return !is_housekeeping(it) && !is_lease(&it) && !is_of_another_user;
       });
     }
@@ -186,6 +188,9 @@ class TrailMaker {
         !changes.empty());
     if (command.call && !is_of_user && kind >= Kind::decision) {
       note_basis_of(command, calls_[*command.call], kind);
+      if (command.request.contains("staff")) {
+        note_requests_served_during(calls_[*command.call], kind);
+      }
     }
   }
 
@@ -217,6 +222,22 @@ class TrailMaker {
     }
   }
 
+  bool is_to_desk(std::size_t index) const {
+    return (*story_.calls)[index].request.body.find(R"("staff")") != std::string::npos;
+  }
+
+  // The confirmation of a restore names no payment, but settles many.
+  void note_requests_served_during(const story::CallRow& proposal, Kind kind) {
+    for (std::size_t i = 0; i < calls_.size(); ++i) {
+      const story::CallRow& row = calls_[i];
+      if (row.is_http() && row.callee == proposal.caller && is_to_desk(i) &&
+          row.arrived_us != story::kNever && row.arrived_us <= proposal.sent_us &&
+          (row.answered_us == story::kNever || row.answered_us >= proposal.sent_us)) {
+        bases_[i] = std::max(bases_[i], kind);
+      }
+    }
+  }
+
   // A command that follows no answer of the bank rests on what its proposer has read in the ledger.
   void add_reads_before(const story::CallRow& proposal, Kind kind) {
     for (std::size_t i = 0; i < calls_.size(); ++i) {
@@ -226,7 +247,7 @@ class TrailMaker {
           request.only_reads() && row.returned_us != story::kNever &&
           row.returned_us <= proposal.sent_us && row.returned_us + kAtOnce_us >= proposal.sent_us &&
           subject_.is_named_in(std::string_view(request.parameters.at(0).value.value_or(""))) &&
-          !bases_.contains(i)) {
+          request.operation != "read session" && !bases_.contains(i)) {
         bases_[i] = kind;
         add({.at_us = row.returned_us,
              .who = story_.hosts[row.caller].name,
@@ -250,15 +271,17 @@ class TrailMaker {
   }
 
   void add_calls() {
+    const Time_us last_command_us = rows_.back().step.line.at_us;
     for (std::size_t i = 0; i < calls_.size(); ++i) {
       const story::CallRow& row = calls_[i];
       const calls::Call& call = (*story_.calls)[i];
-      const bool is_to_desk = call.request.body.find(R"("staff")") != std::string::npos;
-      const bool is_poll = call.request.text.starts_with("GET /v1/balance_transactions") ||
-                           call.request.text.starts_with("GET /v1/settlement");
-      if (!row.is_http() || !(is_bank(row.caller) || is_bank(row.callee) || is_to_desk) ||
+      // A list that has the subject's row matters only if nothing has come of it.
+      const bool is_idle_poll = (call.request.text.starts_with("GET /v1/balance_transactions") ||
+                                 call.request.text.starts_with("GET /v1/settlement")) &&
+                                row.sent_us < last_command_us;
+      if (!row.is_http() || !(is_bank(row.caller) || is_bank(row.callee) || is_to_desk(i)) ||
           row.sent_us > violation_.at_us ||
-          !(bases_.contains(i) || (!is_poll && is_about_subject(i)))) {
+          !(bases_.contains(i) || (!is_idle_poll && is_about_subject(i)))) {
         continue;
       }
       const bool is_answered = call.answer && !row.is_unanswered();
@@ -362,6 +385,9 @@ class TrailMaker {
 
 std::optional<commands::Trail> trail_to(const story::Story& story,
                                         const story::Violation& violation) {
+  if (violation.property == "S60") {  // it happens after the run, and its message has the steps
+    return commands::Trail();
+  }
   if (!story.calls || !is_about_money(violation.property)) {
     return std::nullopt;
   }
