@@ -55,6 +55,19 @@ TEST_F(MoneyTrail, AnOversellShowsTheStockAfterEachHold) {
                    {"capacity=3", "hold draw-1 .*; 0 free", "hold draw-1 .*; -1 free"});
 }
 
+TEST_F(MoneyTrail, AnOversellOfOneNumberShowsOnlyItsHolds) {
+  run_program(with_bug("G01"),
+              {"run", "--scenario", "numbers_rush", "--explain", "0", "--save-trace", "trace.json"},
+              0, {}, {folder_.path(), ""});
+  const std::string out =
+      run_program(with_bug("G01"), {"explain", "--brief", "--budget", "0", "trace.json"}, 0, {},
+                  {folder_.path(), ""})
+          .out;
+  EXPECT_TRUE(has(out, "hold draw-1")) << out;
+  EXPECT_TRUE(has(out, " free")) << out;
+  EXPECT_FALSE(has(out, "CHARGES") || has(out, "stock grows") || has(out, "amend_draw")) << out;
+}
+
 TEST_F(MoneyTrail, AWrongRecordFollowsTheAnswerOnWhichItRests) {
   expect_explained(
       "M29",

@@ -72,7 +72,11 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
     }
   }
   references_.erase("");
-  std::set<std::string> draws = matches_of(R"(\bdraw-\d+)", violation.what);
+  draws_ = matches_of(R"(\bdraw-\d+)", violation.what);
+  if (std::smatch sku;
+      std::regex_search(violation.what, sku, std::regex(R"(\[draw-\d+,(\w+)\])"))) {
+    sku_ = sku.str(1);
+  }
   is_about_stock_ = std::ranges::count(kAboutStock, violation.property) != 0 ||
                     violation.what.find("STOCK[") != std::string::npos;
   if (references_.empty() && users_.empty()) {
@@ -81,14 +85,15 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
   }
   const bool has_all_of_draw =
       is_about_stock_ && (references_.empty() || violation.property != "S5");
-  if (references_.empty() || has_all_of_draw) {
-    ids_.merge(draws);
+  if (sku_.empty() && (references_.empty() || has_all_of_draw)) {
+    ids_.insert(draws_.begin(), draws_.end());
   }
   if (references_.empty()) {
     ids_.insert(users_.begin(), users_.end());
   }
   for (const story::PurchaseChange& change : story.purchases) {
-    if (ids_.contains(change.user) || (has_all_of_draw && ids_.contains(change.draw))) {
+    if (ids_.contains(change.user) ||
+        (has_all_of_draw && sku_.empty() && ids_.contains(change.draw))) {
       references_.insert(change.purchase);
     }
   }
@@ -97,7 +102,9 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
       const std::string user = command.reply.value("user", "");
       const std::string reference =
           command.reply.value("purchase", command.reply.value("payout", ""));
-      if (ids_.contains(user) && !reference.empty()) {
+      const bool is_of_sku = has_all_of_draw && draws_.contains(command.reply.value("draw", "")) &&
+                             command.reply.value("sku", "") == sku_;
+      if ((ids_.contains(user) || is_of_sku) && !reference.empty()) {
         references_.insert(reference);
       }
       if (references_.contains(reference) && !user.empty()) {
@@ -146,6 +153,12 @@ void Subject::add_objects_in(const Json& json) {
       add_matches(kObject, story::dumped(item), ids_);
     }
   }
+}
+
+bool Subject::has_stock(std::string_view account) const {
+  const auto is_named = [&](const std::string& draw) { return has_id(account, draw); };
+  return is_about_stock_ && account.starts_with("STOCK[") &&
+         std::ranges::any_of(draws_, is_named) && (sku_.empty() || has_id(account, sku_));
 }
 
 bool Subject::has_user(std::string_view text) const {

@@ -29,6 +29,7 @@ class Subject {
   // The ids of purchases and payouts, such as "p6.0".
   const std::set<std::string>& references() const { return references_; }
   bool is_about_stock() const { return is_about_stock_; }
+  bool has_stock(std::string_view account) const;
   bool has_user(std::string_view text) const;
 
   // Also as a part of a key, such as "charge-p6.0-1".
@@ -43,7 +44,9 @@ class Subject {
 
   std::set<std::string> references_;
   std::set<std::string> users_;
+  std::set<std::string> draws_;
   std::set<std::string> ids_;  // all but `users_`, unless those stand in
+  std::string sku_;            // the number whose stock the violation names; may be empty
   bool is_about_stock_ = false;
 };
 

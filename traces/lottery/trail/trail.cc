@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <regex>
 
 #include "properties/catalogue.h"
 #include "system/bank/money.h"
@@ -63,7 +64,9 @@ class TrailMaker {
     if (rows_.empty()) {
       return std::nullopt;
     }
-    add_calls();
+    if (!subject_.is_about_stock()) {
+      add_calls();
+    }
     add_events();
     for (const story::Step& step : violation_.steps) {
       if (step.of == story::Step::Of::span && story_.spans[step.index].family != "down") {
@@ -100,10 +103,10 @@ class TrailMaker {
       }
       const std::int64_t free = it.posted - it.outgoing;
       const std::int64_t was = std::exchange(balances_[it.account], free);
-      const bool is_shown = violation_.what.find(it.account) != std::string::npos ||
-                            (it.account.starts_with("WALLET[") && subject_.has_user(it.account)) ||
-                            (it.account.starts_with("STOCK[") && subject_.is_about_stock() &&
-                             subject_.is_named_in(std::string_view(it.account)));
+      const bool is_shown =
+          (it.unit == "money" && violation_.what.find(it.account) != std::string::npos) ||
+          (it.account.starts_with("WALLET[") && subject_.has_user(it.account)) ||
+          subject_.has_stock(it.account);
       if (is_shown && free != was) {
         changes.push_back(it.unit == "money"
                               ? fmt::format("{} {}{} = {}", it.account, free > was ? "+" : "",
@@ -317,7 +320,7 @@ class TrailMaker {
     for (std::size_t i = 0; i < story_.events.size(); ++i) {
       const story::Event& event = story_.events[i];
       const bool is_named = subject_.is_named_in(std::string_view(event.fields));
-      const bool moves = event.name == "bank.moved" && is_named;
+      const bool moves = event.name == "bank.moved" && is_named && !subject_.is_about_stock();
       const bool is_of_staff =
           event.name == "restore.ended" ||
           (is_named && (event.name.starts_with("clerk.") || event.name.starts_with("staff.") ||
@@ -327,7 +330,9 @@ class TrailMaker {
       if (event.at_us <= violation_.at_us && (moves || is_of_staff || is_restart) &&
           (!moves || told_.insert(event.fields).second)) {
         add(words_.line({.of = story::Step::Of::event, .index = i}), event.name,
-            moves ? Kind::essential : Kind::decision);
+            moves        ? Kind::essential
+            : is_restart ? Kind::lease
+                         : Kind::decision);
       }
     }
   }
@@ -389,6 +394,11 @@ std::optional<commands::Trail> trail_to(const story::Story& story,
     return commands::Trail();
   }
   if (!story.calls || !is_about_money(violation.property)) {
+    return std::nullopt;
+  }
+  // A user or a draw may be stuck for any reason, so no record of money is known to be wrong.
+  static const std::regex kPayment(R"(\b[pw]\d+\.\d+)");
+  if (violation.property == "L1" && !std::regex_search(violation.what, kPayment)) {
     return std::nullopt;
   }
   return TrailMaker(story, violation).make();
