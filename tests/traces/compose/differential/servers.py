@@ -14,8 +14,9 @@ from pathlib import Path
 from mariadb_session import MariaDbSession
 from postgres_session import PostgresSession
 
-# PostgreSQL refuses to run as root.
-ACCOUNT = {"user": "nobody", "group": "nogroup", "extra_groups": []} if os.getuid() == 0 else {}
+# The servers refuse to run as root. In a user namespace they see another user, but can still read
+# their programs in a checkout that only root may enter.
+AS_USER = ["unshare", "--map-user=65534", "--map-group=65534"] if os.getuid() == 0 else []
 POSTGRES_SETTINGS = "shared_buffers = 4MB\nfsync = off\nautovacuum = off\njit = off\n"
 # Statistics that are renewed in the background would change plans, and with them the locks.
 MARIADB_SETTINGS = """[mariadbd]
@@ -60,8 +61,8 @@ def set_up_postgres(folder: Path) -> list[str]:
     programs = installed("usr/lib/postgresql/*/bin/initdb").parent
     files = folder / "files"
     options = "--no-sync --auth trust --username shop --locale C --encoding UTF8 --wal-segsize 1"
-    command = [str(programs / "initdb"), *options.split(), str(files)]
-    subprocess.run(command, check=True, cwd=folder, stdout=subprocess.DEVNULL, **ACCOUNT)
+    command = [*AS_USER, str(programs / "initdb"), *options.split(), str(files)]
+    subprocess.run(command, check=True, cwd=folder, stdout=subprocess.DEVNULL)
     with open(files / "pg_hba.conf", "a") as rules:
         rules.write("host all all all trust\n")
     with open(files / "postgresql.conf", "a") as settings:
@@ -72,8 +73,6 @@ def set_up_postgres(folder: Path) -> list[str]:
 def set_up_mariadb(folder: Path) -> list[str]:
     files = folder / "files"
     files.mkdir()
-    if ACCOUNT:
-        shutil.chown(files, "nobody")
     (files / "my.cnf").write_text(MARIADB_SETTINGS)
     tables = installed("usr/share/m*/m*_system_tables.sql")  # stored functions need mysql.proc
     command = [
@@ -85,7 +84,7 @@ def set_up_mariadb(folder: Path) -> list[str]:
     ]
     script = f"CREATE DATABASE shop;\nCREATE DATABASE mysql;\nUSE mysql;\n{tables.read_text()}"
     made = subprocess.run(
-        [*command, "--bootstrap"], input=script, text=True, capture_output=True, **ACCOUNT
+        [*AS_USER, *command, "--bootstrap"], input=script, text=True, capture_output=True
     )
     if made.returncode != 0:
         raise RuntimeError(made.stderr)
@@ -106,12 +105,10 @@ def wait_for(server: Server, process: subprocess.Popen[bytes]) -> None:
 def real_server(store: str) -> Iterator[Server]:
     with tempfile.TemporaryDirectory() as name:
         server = Server(store, Path(name))
-        if ACCOUNT:
-            shutil.chown(name, "nobody")
         command = (set_up_postgres if store == "postgres" else set_up_mariadb)(server.folder)
         shutil.copytree(server.folder / "files", server.empty_files)
         with open(server.folder / "log", "w") as log:
-            process = subprocess.Popen(command, cwd=name, stdout=log, stderr=log, **ACCOUNT)
+            process = subprocess.Popen([*AS_USER, *command], cwd=name, stdout=log, stderr=log)
         try:
             wait_for(server, process)
             yield server
