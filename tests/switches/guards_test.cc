@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
@@ -36,6 +35,21 @@ TEST(Guards, EachConditionIsWrappedInItsLine) {
       "!::switches::guard<\"guard.closed\">(static_cast<bool>(is_open), false)) return;\n}\n");
 }
 
+TEST(Guards, EachCaseHasItsOwnSwitch) {
+  const auto catalogue = nlohmann::json::parse(R"json({"guards": [
+    {"id": "paid", "file": "till.cc", "code": "(@is_paid@ ||", "acts_if": true},
+    {"id": "paid-open", "case_of": "paid", "file": "till.cc", "only_if": "is_open"},
+    {"id": "lost-open", "case_of": "lost", "file": "safe.cc", "only_if": "is_open"}]})json");
+  const std::string copy =
+      switches::with_guards("till.cc", kTill, switches::guards_in(catalogue, "till.cc"));
+  EXPECT_NE(copy.find("(is_paid), true, (::switches::bug_is_on(\"paid-open\") && (is_open))) ||"),
+            std::string::npos)
+      << copy;
+  EXPECT_THROW(switches::guards_in(catalogue, "safe.cc"), std::runtime_error);
+  EXPECT_FALSE(switches::guard<"guard.partly">(true, true, true));
+  EXPECT_TRUE(switches::guard<"guard.partly">(true, true, false));
+}
+
 TEST(Guards, OneThatDoesNotFitIsRefusedByItsName) {
   EXPECT_EQ(error_of({{"a", "is_paid"}}), "guard a: expected two @ in its code");
   EXPECT_EQ(error_of({{"a", "@is_gone@"}}), "guard a: expected its code exactly once in till.cc");
@@ -59,10 +73,10 @@ TEST(Guards, OneThatIsOffNeverActsAndTheOthersAreCountedWhenTheyDo) {
 TEST(Guards, ThoseOfTheLotteryFitItsSources) {
   const std::string root = DRAWPROOF_SOURCE_DIR "/";
   const auto all = nlohmann::json::parse(std::ifstream(root + "properties/guards.json"));
-  std::map<std::string, std::vector<switches::Guard>> by_file;
+  std::set<std::string> files;
   std::set<std::string> ids;
   for (const nlohmann::json& guard : all.at("guards")) {
-    by_file[guard.at("file")].push_back({guard.at("id"), guard.at("code"), guard.at("acts_if")});
+    files.insert(guard.at("file").get<std::string>());
     EXPECT_TRUE(ids.insert(guard.at("id")).second) << guard;
   }
   for (const nlohmann::json& guard : all.at("guards")) {
@@ -70,10 +84,11 @@ TEST(Guards, ThoseOfTheLotteryFitItsSources) {
       EXPECT_TRUE(ids.contains(other)) << guard;
     }
   }
-  for (const auto& [file, guards] : by_file) {
+  for (const std::string& file : files) {
     std::ostringstream source;
     source << std::ifstream(root + file).rdbuf();
-    EXPECT_NO_THROW(switches::with_guards(file, source.str(), guards)) << file;
+    EXPECT_NO_THROW(switches::with_guards(file, source.str(), switches::guards_in(all, file)))
+        << file;
   }
 }
 

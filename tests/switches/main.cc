@@ -21,13 +21,7 @@ std::string text_of(const std::filesystem::path& file) {
 std::string copy_of(const nlohmann::json& catalogue, const std::string& file,
                     const std::string& source) {
   if (catalogue.contains("guards")) {
-    std::vector<switches::Guard> guards;
-    for (const nlohmann::json& guard : catalogue.at("guards")) {
-      if (guard.at("file") == file) {
-        guards.push_back({guard.at("id"), guard.at("code"), guard.at("acts_if")});
-      }
-    }
-    return switches::with_guards(source, text_of(source), guards);
+    return switches::with_guards(source, text_of(source), switches::guards_in(catalogue, file));
   }
   std::vector<switches::Change> changes;
   for (const nlohmann::json& bug : catalogue.at("bugs")) {
