@@ -228,6 +228,30 @@ TEST(Scenes, OneWithRandomFaultsGetsNewSeedsInEachShard) {
   EXPECT_EQ(std::set(seeds.begin(), seeds.end()).size(), seeds.size());
 }
 
+// Each fault of a run is reported to have taken effect.
+TEST(Scenes, SingleFaultsAtTheBankAreTriedLongBeforeTheOthers) {
+  const std::vector targets{
+      cli::targets_of(properties::load_scenario("purchase_bank"), cli::Sites::all)};
+  aim::Seen seen = play_scene("purchase_bank").seen;
+  aim::Planner search(targets, {});
+  aim::Coverage coverage;
+  while (coverage.at_provider.aims == 0 || coverage.at_provider.tried < coverage.at_provider.aims) {
+    const std::vector<aim::Planned> round = search.next_round();
+    ASSERT_FALSE(round.empty());
+    for (std::size_t run = 0; run < round.size(); ++run) {
+      seen.outcomes.assign(round[run].plan.faults.size(), faults::Outcome::took_effect);
+      seen.struck_us.assign(seen.outcomes.size(), 1);
+      search.learn(run, seen);
+    }
+    coverage = search.coverage();
+  }
+  EXPECT_GT(coverage.at_provider.aims, 50U);
+  EXPECT_GT(coverage.tried, coverage.at_provider.tried);
+  EXPECT_LT(2 * coverage.tried, coverage.aims);
+  EXPECT_EQ(aim::coverage_from(aim::json_of(coverage)).at_provider.tried,
+            coverage.at_provider.aims);
+}
+
 TEST(Scenes, MistakesInTheirFilesAreNamed) {
   const cli_test::Folder folder;
   const auto expect_refused = [&](const std::string& scene, const std::string& words) {

@@ -93,6 +93,9 @@ void add(Evidence& to, const Evidence& more) {
     sum.tried += more.aimed->tried;
     sum.shared += more.aimed->shared;
     sum.runs += more.aimed->runs;
+    sum.at_provider.aims += more.aimed->at_provider.aims;
+    sum.at_provider.tried += more.aimed->at_provider.tried;
+    sum.at_provider.without_effect += more.aimed->at_provider.without_effect;
     sum.left.insert(sum.left.end(), more.aimed->left.begin(), more.aimed->left.end());
     to.aimed = std::make_shared<aim::Coverage>(std::move(sum));
   }

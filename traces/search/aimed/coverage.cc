@@ -44,6 +44,10 @@ std::string rows_of(const Coverage& coverage, bool names_left) {
   if (!names_left) {
     return rows;
   }
+  if (const auto& [aims, tried, without_effect] = coverage.at_provider; aims > 0) {
+    rows += fmt::format("At provider    {} of {} single faults tried; {} have no effect\n", tried,
+                        aims, without_effect);
+  }
   if (coverage.shared > 0) {
     rows += fmt::format(
         "Not alone      {} of those tried had other faults in the same run, which "
@@ -64,21 +68,30 @@ std::string rows_of(const Coverage& coverage, bool names_left) {
 }
 
 faults::Json json_of(const Coverage& coverage) {
-  return {{"sites", coverage.sites},
-          {"faults", has_total(coverage) ? faults::Json(coverage.aims) : faults::Json()},
-          {"tried", coverage.tried},
-          {"not_alone", coverage.shared},
-          {"runs", coverage.runs},
-          {"left", coverage.left}};
+  faults::Json json{{"sites", coverage.sites},
+                    {"faults", has_total(coverage) ? faults::Json(coverage.aims) : faults::Json()},
+                    {"tried", coverage.tried},
+                    {"not_alone", coverage.shared},
+                    {"runs", coverage.runs},
+                    {"left", coverage.left}};
+  if (const auto& [aims, tried, without_effect] = coverage.at_provider; aims > 0) {
+    json["at_provider"] = {{"faults", aims}, {"tried", tried}, {"without_effect", without_effect}};
+  }
+  return json;
 }
 
 Coverage coverage_from(const faults::Json& json) {
+  const faults::Json at_provider = json.value("at_provider", faults::Json::object());
+  const auto count = [&](const char* name) { return at_provider.value(name, std::uint64_t{0}); };
   return {.sites = json.at("sites"),
           .aims = json.at("faults"),
           .tried = json.at("tried"),
           .shared = json.value("not_alone", std::uint64_t{0}),
           .runs = json.at("runs"),
-          .left = json.at("left")};
+          .left = json.at("left"),
+          .at_provider = {.aims = count("faults"),
+                          .tried = count("tried"),
+                          .without_effect = count("without_effect")}};
 }
 
 }  // namespace aim

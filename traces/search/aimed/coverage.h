@@ -17,6 +17,13 @@ struct Coverage {
   std::uint64_t runs = 0;
   std::vector<std::string> left = {};   // the other aims in words, the most promising first
   traces::BlindSpots blind_spots = {};  // those of `left` that have had a run of their own
+  // Only in small scenes: the aims at calls to the provider that need no earlier fault.
+  struct AtProvider {
+    std::uint64_t aims = 0;
+    std::uint64_t tried = 0;
+    std::uint64_t without_effect = 0;  // even in a run of their own
+  };
+  AtProvider at_provider = {};
 };
 
 // "41 sites, 312 of 330 aimed faults tried"

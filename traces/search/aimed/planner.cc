@@ -23,6 +23,10 @@ constexpr int kLastRankOfFurtherSeeds = 2;
 constexpr std::uint64_t kSmallestRound = 4;
 constexpr std::uint64_t kLargestRound = 32;
 constexpr std::uint64_t kRunsPerRandomRun = 4;
+// The first runs of each scene take its most promising aims, wherever they are. Afterwards only one
+// in so many does, while single faults at the provider wait.
+constexpr std::uint64_t kFirstRunsOfAScene = 3;
+constexpr std::uint64_t kRunsPerRunOfAnyAims = 6;
 
 // With concurrent requests `serving` is a guess, so other timing alone would make new sites.
 Site without_serving(Site site) {
@@ -98,11 +102,8 @@ std::vector<std::size_t> Planner::by_rank(std::optional<std::size_t> scene) cons
 }
 
 Planner::Run Planner::pack(const std::vector<std::size_t>& order) {
-  const auto first = std::ranges::find_if(order, [this](std::size_t i) {
-    const State state = entries_[i].state;
-    return state == State::waiting || state == State::waiting_first ||
-           state == State::waiting_alone;
-  });
+  const auto first =
+      std::ranges::find_if(order, [this](std::size_t i) { return entries_[i].is_waiting(); });
   if (first == order.end()) {
     return {};
   }
@@ -132,19 +133,58 @@ Planner::Run Planner::run_alone(const std::vector<std::size_t>& order) {
   return {.path = entries_[*index].path, .entries = {*index}, .plan = {}};
 }
 
-// Of the next scene that has aims left. It has no entries if there is none.
+bool Planner::is_single_at_provider(const Entry& entry) const {
+  const Targets& targets = targets_of(entry.path);
+  return targets.is_small && paths_[entry.path].depth == 0 &&
+         targets.services[entry.aim.site.callee].is_provider;
+}
+
+// It has no entries if no aims are left.
 Planner::Run Planner::next_run() {
+  Run run;
+  if (++aimed_runs_ > kFirstRunsOfAScene * scenes_.size() &&
+      aimed_runs_ % kRunsPerRunOfAnyAims != 0) {
+    run = next_run_at_provider();
+    prefers_provider_ = !run.entries.empty();
+  }
+  if (run.entries.empty()) {
+    run = next_run_of_any_aims();
+  }
+  for (const std::size_t index : run.entries) {
+    if (const Entry& entry = entries_[index]; entry.kin != 0) {
+      ++uses_[entry.kin];
+      ++uses_[entry.close_kin];
+    }
+  }
+  return run;
+}
+
+// Of the next scene that has such aims left.
+Planner::Run Planner::next_run_at_provider() {
+  std::set<std::size_t> scenes;
+  for (const Entry& entry : entries_) {
+    if (entry.is_waiting() && is_single_at_provider(entry)) {
+      scenes.insert(paths_[entry.path].scene);
+    }
+  }
+  if (scenes.empty()) {
+    return {};
+  }
+  const auto next = scenes.lower_bound(provider_turn_);
+  const std::size_t scene = next == scenes.end() ? *scenes.begin() : *next;
+  provider_turn_ = scene + 1;
+  std::vector<std::size_t> order = by_rank(scene);
+  std::erase_if(order, [this](std::size_t i) { return !is_single_at_provider(entries_[i]); });
+  return pack(order);
+}
+
+// Of the next scene that has aims left.
+Planner::Run Planner::next_run_of_any_aims() {
   for (std::size_t tries = 0; tries < scenes_.size(); ++tries) {
     const std::vector<std::size_t> order = by_rank(turn_++ % scenes_.size());
     Run run = pack(order);
     if (run.entries.empty()) {
       run = run_alone(order);
-    }
-    for (const std::size_t index : run.entries) {
-      if (const Entry& entry = entries_[index]; entry.kin != 0) {
-        ++uses_[entry.kin];
-        ++uses_[entry.close_kin];
-      }
     }
     if (!run.entries.empty()) {
       return run;
@@ -235,14 +275,16 @@ void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
 
 // Another aim of the run may have kept the call from being made. So the aim is tried before all
 // others of a run, and much later alone. An aim that is not promising just shares another run.
+// The aims of a small scene do not know the times of their calls, so they share two further runs.
 void Planner::note_miss(Entry& entry, bool was_alone) const {
   const bool had_moved = move_back(entry.aim);
-  const bool is_again = std::exchange(entry.has_missed, true) || targets_of(entry.path).is_small;
-  entry.state = was_alone && !had_moved ? State::missed
-                : is_again              ? State::waiting_alone
-                : entry.aim.rank > 0    ? State::waiting
-                                        : State::waiting_first;
-  entry.aim.rank += is_again ? kRankOfARunAlone : 0;
+  const bool is_small = targets_of(entry.path).is_small;
+  const bool is_again = ++entry.misses > (is_small ? 2 : 1);
+  entry.state = was_alone && !had_moved          ? State::missed
+                : is_again                       ? State::waiting_alone
+                : entry.aim.rank > 0 || is_small ? State::waiting
+                                                 : State::waiting_first;
+  entry.aim.rank += is_again || is_small ? kRankOfARunAlone : 0;
 }
 
 void Planner::learn_of_aims(const Run& run, const Seen& seen) {
@@ -419,6 +461,11 @@ Coverage Planner::coverage() const {
   Coverage coverage = counts();
   for (const std::size_t index : by_rank(std::nullopt)) {
     const Entry& entry = entries_[index];
+    if (is_single_at_provider(entry)) {
+      ++coverage.at_provider.aims;
+      coverage.at_provider.tried += entry.is_tried ? 1 : 0;
+      coverage.at_provider.without_effect += entry.state == State::missed ? 1 : 0;
+    }
     if (entry.is_tried) {
       continue;
     }

@@ -18,7 +18,8 @@
 //
 // A system may have several scenes, which take turns. In small ones an aim counts less for each
 // scene that has been given it already, so different scenes begin with different aims. Scenes with
-// random faults get new seeds instead of aims, as long as the others have aims left.
+// random faults get new seeds instead of aims, as long as the others have aims left. Once each has
+// had a few runs, most runs go to the single faults at the provider, until all of these are tried.
 #pragma once
 
 #include <cstdint>
@@ -58,6 +59,8 @@ class Planner {
   std::vector<Planned> next_round();
   // Call it for the runs of that round, in their order. `seen`: null if the run has died.
   void learn(std::size_t run, const std::optional<Seen>& seen);
+  // Whether most runs now go to the single faults at the provider.
+  bool prefers_provider() const { return prefers_provider_; }
   Coverage coverage() const;
   Coverage counts() const;  // without `left`
 
@@ -85,11 +88,16 @@ class Planner {
     std::size_t path = 0;
     State state = State::waiting;
     bool is_tried = false;                                    // it has taken effect in some run
-    bool has_missed = false;                                  // in some run
+    int misses = 0;                                           // runs in which it has not
     faults::Outcome outcome = faults::Outcome::never_struck;  // of its latest run
     // In a small scene: indices in `uses_`, of its words, and of these with its outcome.
     std::size_t kin = 0;
     std::size_t close_kin = 0;
+
+    bool is_waiting() const {
+      return state == State::waiting || state == State::waiting_first ||
+             state == State::waiting_alone;
+    }
   };
   struct Run {
     std::size_t path = 0;
@@ -102,7 +110,10 @@ class Planner {
   int rank_for_repetition(const Entry& entry) const;
   // `scene`: null for all.
   std::vector<std::size_t> by_rank(std::optional<std::size_t> scene) const;
+  bool is_single_at_provider(const Entry& entry) const;
   Run next_run();
+  Run next_run_at_provider();
+  Run next_run_of_any_aims();
   Run pack(const std::vector<std::size_t>& order);
   Run run_alone(const std::vector<std::size_t>& order);
   void make_plan(Run& run) const;
@@ -128,8 +139,11 @@ class Planner {
   std::vector<Entry> entries_;
   std::vector<std::set<Site>> operations_;       // of each scene: the sites, without `serving`
   std::map<std::string, std::size_t> kinships_;  // indices in `uses_`
-  std::vector<int> uses_{0};        // how often such aims were planned; the first stays 0
-  std::size_t turn_ = 0;            // the scene that gets the next run
+  std::vector<int> uses_{0};       // how often such aims were planned; the first stays 0
+  std::size_t turn_ = 0;           // the scene that gets the next run
+  std::size_t provider_turn_ = 0;  // the same, for a run of next_run_at_provider()
+  std::uint64_t aimed_runs_ = 0;
+  bool prefers_provider_ = false;
   std::set<std::string> races_;     // in words
   std::set<std::string> fruitful_;  // kinds of aims (Aim::what) that have led to a new effect
   std::vector<Run> round_;

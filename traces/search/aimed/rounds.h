@@ -32,6 +32,7 @@ class AimedRounds final : public search::Search {
   std::optional<Task> next_task();
   bool is_over() const { return is_over_; }
 
+  bool prefers_provider() const { return planner_.prefers_provider(); }
   aim::Coverage counts() const { return planner_.counts(); }
   // Also learns from the runs that have ended before an earlier one. Call it last.
   aim::Coverage finish();
