@@ -194,7 +194,7 @@ std::string noticed_difference(std::vector<lottery::Entry>& entries, std::uint64
 std::string first_difference(std::vector<lottery::Entry>& entries, std::uint64_t& compared,
                              const AddTo& add_to = {}) {
   const std::string noticed = noticed_difference(entries, compared, add_to);
-  const std::string origin = noticed.empty() ? "" : origin_of_difference(entries);
+  const std::string origin = noticed.empty() ? "" : origin_of_difference(entries, noticed);
   return origin.empty() ? noticed : noticed + "; the books first differ " + origin;
 }
 

@@ -4,6 +4,7 @@
 
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
+#include "system/rpc/parse.h"
 
 namespace properties {
 namespace {
@@ -27,13 +28,6 @@ std::pair<std::size_t, std::string> first_differing(std::vector<lottery::Entry>&
   return {};
 }
 
-std::string short_text(const lottery::Command& command) {
-  constexpr std::size_t kShown_bytes = 240;
-  return lottery::command_to_json(command)
-      .dump(-1, ' ', false, rpc::Json::error_handler_t::replace)
-      .substr(0, kShown_bytes);
-}
-
 // The last accepted commands before the final one that concern its purchase, payment or user. Only
 // one of each type is kept, so that a frequent type does not hide the others.
 std::string history_of_last_command(const std::vector<lottery::Entry>& entries) {
@@ -45,21 +39,24 @@ std::string history_of_last_command(const std::vector<lottery::Entry>& entries) 
   }
   store::Database books({":memory:", ""});
   lottery::LedgerState ledger(books);
-  std::vector<lottery::Command> found;
+  std::vector<std::pair<std::size_t, std::string>> found;  // the type of each, and its words
   for (const lottery::Entry& entry : entries) {
     const std::vector<lottery::Reply> replies = ledger.apply(entry);
     for (std::size_t i = 0; i + (&entry == &entries.back() ? 1 : 0) < replies.size(); ++i) {
       const lottery::Command& command = entry.commands[i];
       if (!id.empty() && replies[i].status < 300 &&
-          (short_text(command) + replies[i].body).find('"' + id + '"') != std::string::npos) {
-        std::erase_if(found, [&](const auto& it) { return it.index() == command.index(); });
-        found.push_back(command);
+          (garbled_text(command) + replies[i].body).find('"' + id + '"') != std::string::npos) {
+        std::erase_if(found, [&](const auto& it) { return it.first == command.index(); });
+        const rpc::Json reply = rpc::try_parse(replies[i].body);
+        const std::string state = reply.is_object() ? reply.value("state", "") : "";
+        found.emplace_back(command.index(),
+                           garbled_text(command) + (state.empty() ? "" : " → " + state));
       }
     }
   }
   std::string text;
   for (std::size_t i = found.size() - std::min(found.size(), kShown); i < found.size(); ++i) {
-    text += (text.empty() ? "; earlier commands about it: " : ", ") + short_text(found[i]);
+    text += (text.empty() ? "; earlier commands about it: " : ", ") + found[i].second;
   }
   return text;
 }
@@ -67,10 +64,10 @@ std::string history_of_last_command(const std::vector<lottery::Entry>& entries) 
 }  // namespace
 
 std::string garbled_text(const lottery::Command& command) {
-  constexpr std::size_t kShown_bytes = 600;
-  lottery::Entry alone;
-  alone.commands = {command};
-  return lottery::entry_text(lottery::encode_entry(alone)).substr(0, kShown_bytes);
+  constexpr std::size_t kShown_bytes = 400;
+  return lottery::command_to_json(command)
+      .dump(-1, ' ', false, rpc::Json::error_handler_t::replace)
+      .substr(0, kShown_bytes);
 }
 
 std::string books_difference(store::Database& books, const ReferenceLedger& reference) {
@@ -83,7 +80,7 @@ std::string books_difference(store::Database& books, const ReferenceLedger& refe
   return {};
 }
 
-std::string origin_of_difference(std::vector<lottery::Entry> entries) {
+std::string origin_of_difference(std::vector<lottery::Entry> entries, std::string_view noticed) {
   entries.resize(first_differing(entries, 0).first);
   if (entries.empty()) {
     return {};
@@ -92,7 +89,9 @@ std::string origin_of_difference(std::vector<lottery::Entry> entries) {
     entries.back().commands.push_back(command);
     if (const std::string found = first_differing(entries, entries.size() - 1).second;
         !found.empty()) {
-      return "after " + short_text(command) + ": " + found + history_of_last_command(entries);
+      const std::string text = garbled_text(command);
+      return "after " + (noticed.ends_with(text) ? "it" : text) + ": " + found +
+             history_of_last_command(entries);
     }
   }
   return {};

@@ -17,7 +17,7 @@ std::string books_difference(store::Database& books, const ReferenceLedger& refe
 
 // "after COMMAND: DIFFERENCE", with the earlier commands about the same thing. Empty: they are
 // equal after each entry. It compares all rows after each entry, so it is only for a log that is
-// known to fail.
-std::string origin_of_difference(std::vector<lottery::Entry> entries);
+// known to fail. `noticed`: the words before these; a command that ends them is not repeated.
+std::string origin_of_difference(std::vector<lottery::Entry> entries, std::string_view noticed);
 
 }  // namespace properties
