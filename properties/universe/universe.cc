@@ -214,8 +214,12 @@ bool Universe::advance(simnet::Time until, const std::function<bool(const Progre
 Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
   const probe::Recording recording(probes_);
   const probe::ThresholdScope thresholds(scenario_.thresholds);
-  const probe::TracepointScope monitors(
-      [this](const probe::Tracepoint& point) { oracle_.observe(world_.now(), point); });
+  const probe::TracepointScope monitors([this](const probe::Tracepoint& point) {
+    oracle_.observe(world_.now(), point);
+    if (watcher_ != nullptr && world_.running_host() != nullptr) {
+      watcher_->on_tracepoint(world_.now(), world_.running_host()->name(), point);
+    }
+  });
   sqlite_steps_before_ = store::sqlite_steps();
   nemesis_.start();
   const simnet::Time end_of_faults{std::chrono::seconds(scenario_.duration_s)};
@@ -270,16 +274,27 @@ void Universe::watch(Watcher& watcher) {
   });
   oracle_.set_reader(
       [this](simnet::Time at, const Evidence& evidence) { watcher_->on_books(at, evidence); });
+  listen_to_probes();
+}
+
+void Universe::listen_to_probes() {
+  probes_.watch_all([this](std::string_view name) {
+    if (world_.running_host() == nullptr) {  // the final check hits probes too
+      return;
+    }
+    if (on_probe_) {
+      on_probe_(name);
+    }
+    if (watcher_ != nullptr) {
+      watcher_->on_probe(name);
+    }
+  });
 }
 
 void Universe::cover(std::function<void(std::string_view)> on_probe,
                      std::function<void(std::uint64_t)> on_state) {
   on_probe_ = std::move(on_probe);
-  probes_.watch_all([this](std::string_view name) {
-    if (world_.running_host() != nullptr) {  // the final check hits probes too
-      on_probe_(name);
-    }
-  });
+  listen_to_probes();
   states_.emplace(std::move(on_state));
 }
 

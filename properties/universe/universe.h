@@ -167,6 +167,7 @@ class Universe {
   bool faultless() const;
   bool judges(const Property& property) const;
   void notice_violation();
+  void listen_to_probes();
   void judge_the_end(bool healed);
   Report report(bool interrupted);
 

@@ -4,11 +4,13 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "faults/fault.h"
 #include "simnet/time.h"
 #include "system/env/env.h"
 #include "system/env/event.h"
+#include "system/probe/tracepoint.h"
 #include "system/rpc/http.h"
 
 namespace properties {
@@ -30,6 +32,9 @@ class Watcher {
   // Called after an event that folded entries, with rows of the ledger's own books (not of the
   // reference). Valid during the call.
   virtual void on_books(simnet::Time, const Evidence&) {}
+  // A process of that host has passed a tracepoint, or hit a coverage probe.
+  virtual void on_tracepoint(simnet::Time, const std::string& /*host*/, const probe::Tracepoint&) {}
+  virtual void on_probe(std::string_view /*name*/) {}
 };
 
 }  // namespace properties

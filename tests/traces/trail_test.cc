@@ -75,6 +75,25 @@ TEST_F(MoneyTrail, AWrongRecordFollowsTheAnswerOnWhichItRests) {
       {R"(GET /v1/outcomes/\S+ → 404)", R"(record_charge \S+ \{outcome=declined\})"});
 }
 
+TEST_F(MoneyTrail, AnAnswerSaysHowItWasTakenAndACommandWhichBranchItTook) {
+  run_program(with_bug("X06"),
+              {"run", "--scenario", "mixed", "--seed", "62", "--explain", "0", "--save-trace",
+               "trace.json"},
+              0, {}, {folder_.path(), ""});
+  expect_explained("X06", {"explain", "--brief", "--budget", "0", "trace.json"},
+                   {R"(GET /v1/checkout/sessions/\S+ → 403 \S+ taken as failed)",
+                    R"(\{state=failed[^[]*\[provider_lane.customer_ran_out_of_time\])"});
+}
+
+TEST_F(MoneyTrail, AnErrorThatAFaultHasInjectedIsTheAnswer) {
+  folder_.write("plan.json", R"({"version": 1, "faults": [{"kind": "call_error", "at_ms": 0,
+    "for_ms": 8000, "effect": "error_and_hold", "status": 500, "hosts": ["app-1", "app-2"], "at_call": {
+    "callers": ["app-1", "app-2"], "callees": ["bank"], "operation": "POST /v1/charges",
+    "number": 1, "moment": "request"}}]})");
+  expect_explained("M29", {"run", "--scenario", "purchase_bank", "--plan", "plan.json"},
+                   {R"(POST /v1/charges, key \S+ \{[^}]*\} → 500 by the fault)"});
+}
+
 // The rules expect no change of the wallet from the second command, so the oracle does not read it.
 TEST_F(MoneyTrail, AChangeThatTheRulesDoNotExpectIsShownWithItsCommand) {
   folder_.write("scene.json", R"({"version": 1, "like": "failed_refund", "outcomes_only": true})");

@@ -113,7 +113,7 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     compare_with(passing, histories, retold.story, retold.trace.verdict.property);
     Explanation explanation = explanation_of(retold.story, retold.trace.verdict.property,
                                              options.brief ? kBriefly : kAtLength);
-    if (retold.trail_to != nullptr) {
+    if (retold.trail_to) {
       const story::Violation& violation = explained_violation(retold.story, explanation.property);
       if (std::optional<Trail> trail = retold.trail_to(retold.story, violation)) {
         follow(std::move(*trail), explanation);

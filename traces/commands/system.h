@@ -36,8 +36,8 @@ struct Retold {
   traces::Trace trace = {};                    // the recipe with the result of this run
   std::vector<faults::Outcome> outcomes = {};  // for each fault of its plan; empty: not known
   traces::BlindSpots blind_spots = {};
-  // May be null, and may have none for a violation.
-  std::optional<Trail> (*trail_to)(const story::Story&, const story::Violation&) = nullptr;
+  // May be empty, and may have none for a violation.
+  std::function<std::optional<Trail>(const story::Story&, const story::Violation&)> trail_to = {};
 };
 using Retelling = std::function<std::string(Retold&)>;
 

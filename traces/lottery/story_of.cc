@@ -3,9 +3,9 @@
 #include "traces/lottery/curves.h"
 #include "traces/lottery/run_options.h"
 #include "traces/lottery/trace_of.h"
+#include "traces/lottery/trail/note_taker.h"
 #include "traces/lottery/trail/trail.h"
 #include "traces/lottery/waits.h"
-#include "traces/lottery/witness/collector.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -34,7 +34,7 @@ story::Recipe told(const RunOptions& run, const traces::Trace& trace,
 std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
                                          const std::string& called_as) {
   const RunOptions run = recipe_of(trace, trace_file, called_as);
-  std::optional<witness::Collector> collector;
+  std::optional<trail::NoteTaker> collector;
   const auto played = [&](bool reads_all_rows) {
     const auto collect = [&](properties::Universe& universe) {
       collector.emplace(universe, reads_all_rows);
@@ -53,7 +53,10 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
   commands::Retold retold{
       collector->finish(report, told(run, trace, report)), compared.same ? "" : compared.text,
       std::bind_front(waits_text, report.waits), trace_of(run.recipe(run.seed), report)};
-  retold.trail_to = trail::trail_to;
+  retold.trail_to = [notes = collector->notes()](const story::Story& story,
+                                                 const story::Violation& violation) {
+    return trail::trail_to(story, notes, violation);
+  };
   Curves curves = curves_of(report);
   retold.story.curves = std::move(curves.curves);
   retold.story.slice_s = curves.slice_s;

@@ -5,6 +5,7 @@
 #include "system/lottery/protocol/dispatch.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/schema.h"
+#include "system/lottery/rules/tracepoints.h"
 #include "system/probe/invariant.h"
 #include "system/probe/probe.h"
 
@@ -101,7 +102,9 @@ std::vector<Reply> LedgerState::carry_out(const Entry& entry) {
   LogPoint at{entry.index, 0, now_us};
   for (const Command& command : entry.commands) {
     old_purchases_.bring_back_for(command);
+    probe::tracepoint(CommandBegan{at.index, at.position});
     replies.push_back(run(command, at));
+    probe::tracepoint(CommandEnded{});
     ++at.position;
   }
   invariant(replies.size() == entry.commands.size(), "each command has one reply");

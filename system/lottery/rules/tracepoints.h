@@ -1,4 +1,5 @@
-// What the rules show to monitors about rows on their way to the archive (retirement.h).
+// What the rules show to a simulation: their commands, and rows on their way to the archive
+// (retirement.h).
 #pragma once
 
 #include <cstdint>
@@ -14,6 +15,11 @@ struct EntryBegan {
   std::int64_t now_us = 0;
   std::int64_t kept_us = 0;
 };
+struct CommandBegan {
+  std::int64_t entry = 0;
+  std::int64_t position = 0;
+};
+struct CommandEnded {};
 struct ShelfMarked {
   std::string_view shelf;
   std::int64_t place = 0;

@@ -188,7 +188,7 @@ std::string Phrases::reply_of(const Command& command) const {
 }
 
 std::string Phrases::request_of(const calls::Call& call) const {
-  static const std::regex kOfNoInterest(R"([?&](limit=\d+|expand\[\]=[^&]*))");
+  static const std::regex kOfNoInterest(R"([?&](limit=\d+|expand\[\]=[^&]*)|&$)");
   static const std::regex kAmount(R"((?:^|[&"]|%5B|\[)(?:unit_)?amount(?:%5D|\])?(?:=|":)(\d+))");
   const calls::Request& request = call.request;
   std::string text = std::regex_replace(request.text, kOfNoInterest, "");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/explain/short_text.h"
+#include "traces/lottery/trail/phrases.h"
 #include "traces/text.h"
 
 namespace trail {
@@ -60,6 +61,13 @@ std::vector<Row> without_repeats(const std::vector<Row>& rows) {
 }
 
 }  // namespace
+
+Row row_of(story::Line line, const std::string& event, Row::Kind kind) {
+  line.what = with_short_ids(line.what);
+  return {.step = {.line = std::move(line), .event = event},
+          .kind = kind,
+          .is_change = kind == Kind::essential};
+}
 
 std::vector<commands::ExplainedStep> fitted(std::vector<Row> rows, std::size_t most_lines) {
   std::ranges::stable_sort(rows, {}, [](const Row& it) { return it.step.line.at_us; });

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "traces/commands/explanation.h"
@@ -26,6 +27,9 @@ struct Row {
   Kind kind = Kind::read;
   bool is_change = false;  // of a record, so that equal rows before and after it stay apart
 };
+
+// With short ids (phrases.h).
+Row row_of(story::Line line, const std::string& event, Row::Kind kind);
 
 // In the order of time. Equal rows between two changes become one, and a first step counts what is
 // left out.

@@ -54,6 +54,17 @@ std::string mentioned_commands(const story::Violation& violation, const std::vec
   return text;
 }
 
+bool has_few_purchases(const story::Story& story, const story::Violation& violation) {
+  constexpr std::size_t kFew = 4;
+  std::set<std::string> purchases;
+  for (const story::PurchaseChange& change : story.purchases) {
+    if (change.at_us <= violation.at_us) {
+      purchases.insert(change.purchase);
+    }
+  }
+  return purchases.size() <= kFew;
+}
+
 }  // namespace
 
 Subject::Subject(const story::Story& story, const story::Violation& violation,
@@ -84,7 +95,8 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
     add_purchases_changed_by_mentioned_entries(story, violation);
   }
   const bool has_all_of_draw =
-      is_about_stock_ && (references_.empty() || violation.property != "S5");
+      is_about_stock_ &&
+      (references_.empty() || violation.property != "S5" || has_few_purchases(story, violation));
   if (sku_.empty() && (references_.empty() || has_all_of_draw)) {
     ids_.insert(draws_.begin(), draws_.end());
   }
@@ -153,6 +165,13 @@ void Subject::add_objects_in(const Json& json) {
       add_matches(kObject, story::dumped(item), ids_);
     }
   }
+}
+
+// A drill gives the charges that it loses the entry 0.
+bool Subject::may_concern_restore() const {
+  return references_.empty() || std::ranges::any_of(references_, [](const std::string& it) {
+           return it.starts_with("w") || it.starts_with("p0.");
+         });
 }
 
 bool Subject::has_stock(std::string_view account) const {

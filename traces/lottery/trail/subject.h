@@ -29,6 +29,8 @@ class Subject {
   // The ids of purchases and payouts, such as "p6.0".
   const std::set<std::string>& references() const { return references_; }
   bool is_about_stock() const { return is_about_stock_; }
+  // False for a purchase of this run, which no restore in a simulation loses.
+  bool may_concern_restore() const;
   bool has_stock(std::string_view account) const;
   bool has_user(std::string_view text) const;
 

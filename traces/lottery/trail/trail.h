@@ -6,11 +6,12 @@
 #include <optional>
 
 #include "traces/commands/explanation.h"
+#include "traces/lottery/trail/notes.h"
 
 namespace trail {
 
 // Null: the violation is of another kind, or no command concerns it.
-std::optional<commands::Trail> trail_to(const story::Story& story,
+std::optional<commands::Trail> trail_to(const story::Story& story, const Notes& notes,
                                         const story::Violation& violation);
 
 }  // namespace trail

@@ -1,0 +1,283 @@
+#include "traces/lottery/trail/command_rows.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "system/bank/money.h"
+#include "system/lottery/protocol/session_messages.h"
+#include "traces/lottery/trail/http_rows.h"
+#include "traces/text.h"
+
+namespace trail {
+namespace {
+
+using Kind = Row::Kind;
+using story::Time_us;
+
+constexpr std::int64_t kCreated = 201;  // the reply to a hold
+
+constexpr auto kConclusions = std::to_array<std::string_view>(
+    {"end_bank_calls", "return_payout", "settle_stray", "confirm_restore"});
+
+// These name purchases or users, but move no money. The ledger's own notes are claims and counts on
+// which payments depend.
+bool is_housekeeping(const Command& command) {
+  const std::string type = command.request.value("type", "");
+  return type.ends_with("_job") || type.ends_with("_lock") || type == "lease_jobs" ||
+         type == "ack_outbox" || type == "put_plan" ||
+         (type == "session_put" && command.request.value("user", "") != lottery::kLedgerItself);
+}
+
+// Whether the app server has passed on the key and the numbers of a user's request as they were.
+bool says_the_same(const calls::Request& request, const faults::Json& command) {
+  const faults::Json body = faults::Json::parse(request.body, nullptr, false);
+  const auto is_same = [&](const char* name) {
+    return !body.is_object() || !body.contains(name) ||
+           body[name] == command.value(name, faults::Json());
+  };
+  return request.idempotency_key == command.value("key", "") && is_same("amount") &&
+         is_same("count");
+}
+
+class CommandRowMaker {
+ public:
+  explicit CommandRowMaker(const Sources& sources) : sources_(sources) {}
+
+  CommandRows make() && {
+    for (const Entry& entry : sources_.entries) {
+      add_entry(entry);
+    }
+    return std::move(made_);
+  }
+
+ private:
+  void add(story::Line line, const std::string& event, Kind kind, bool is_change = false) {
+    made_.rows.emplace_back(row_of(std::move(line), event, kind)).is_change = is_change;
+  }
+
+  // What the entry has changed of the subject's purchases, wallets and stock.
+  std::vector<std::string> changes_by(const Entry& entry) {
+    std::vector<std::string> changes;
+    for (const story::PurchaseChange& it : sources_.story.purchases) {
+      if (it.entry == entry.index && sources_.subject.references().contains(it.purchase)) {
+        const std::string was = std::exchange(made_.states[it.purchase], it.state);
+        if (!was.empty() && was != it.state) {
+          changes.push_back(fmt::format("{} is now {}", it.purchase, it.state));
+        }
+      }
+    }
+    for (const story::AccountChange& it : sources_.story.accounts) {
+      if (it.entry != entry.index) {
+        continue;
+      }
+      const std::int64_t free = it.posted - it.outgoing;
+      const std::int64_t was = std::exchange(balances_[it.account], free);
+      const bool is_shown =
+          (it.unit == "money" && sources_.violation.what.find(it.account) != std::string::npos) ||
+          (it.account.starts_with("WALLET[") && sources_.subject.has_user(it.account)) ||
+          sources_.subject.has_stock(it.account);
+      if (is_shown && free != was) {
+        changes.push_back(it.unit == "money"
+                              ? fmt::format("{} {}{} = {}", it.account, free > was ? "+" : "",
+                                            bank::money(free - was), bank::money(free))
+                              : fmt::format("{} free", free));
+      }
+      const std::int64_t unsold = std::exchange(unsold_[it.account], it.posted);
+      if (is_shown && it.unit != "money" && unsold != 0 && it.posted > unsold) {
+        changes.push_back(fmt::format("the unsold stock grows from {} to {}", unsold, it.posted));
+      }
+    }
+    return changes;
+  }
+
+  bool concerns(const Command& command) const {
+    const std::string type = command.request.value("type", "");
+    if (type.find("draw_") != std::string::npos || type.ends_with("_draw")) {
+      return !command.is_refused() && sources_.subject.is_named_in(command.request);
+    }
+    if (type ==
+        "record_movement") {  // its cursor may be a row of the subject, and so may the reply's
+      faults::Json row = command.request;
+      row.erase("after");
+      return sources_.subject.is_named_in(row);
+    }
+    const bool is_of_restore = type.ends_with("_restore") || type == "mark_restored";
+    return (is_of_restore && sources_.subject.may_concern_restore()) ||
+           (!is_housekeeping(command) && (sources_.subject.is_named_in(command.request) ||
+                                          sources_.subject.is_named_in(command.reply)));
+  }
+
+  // The books are read after a whole entry, so its changes go with the last command that may have
+  // made them.
+  void add_entry(const Entry& entry) {
+    const std::vector<std::string> changes = changes_by(entry);
+    std::vector<const Command*> shown;
+    const auto is_lease = [](const Command* it) {
+      return it->request.value("type", "").starts_with("lease_");
+    };
+    const auto may_have_changed = [&](const Command& it) {
+      const std::string user = it.request.value("user", "");
+      const bool is_of_another_user = !user.empty() && !sources_.subject.has_user(user);
+      return !is_housekeeping(it) && !is_lease(&it) && !is_of_another_user;
+    };
+    const bool lacks_cause =
+        !changes.empty() && std::ranges::none_of(entry.commands, [&](const Command& it) {
+          return concerns(it) && !is_lease(&it);
+        });
+    for (const Command& command : entry.commands) {
+      if (concerns(command) || (lacks_cause && may_have_changed(command))) {
+        shown.push_back(&command);
+      }
+    }
+    const auto last_write = std::find_if(shown.rbegin(), shown.rend(), [&](const Command* it) {
+      return !is_lease(it) && !it->is_refused();
+    });
+    for (const Command* const command : shown) {
+      const bool has_changes = command == (last_write == shown.rend() ? shown.back() : *last_write);
+      add_command(entry, *command, has_changes ? changes : std::vector<std::string>());
+    }
+  }
+
+  void add_command(const Entry& entry, const Command& command,
+                   const std::vector<std::string>& changes) {
+    const std::string request = sources_.phrases.request_of(command);
+    const std::string reply = sources_.phrases.reply_of(command);
+    std::string what = request + " → " + reply;
+    // Several workers copy each row of the bank, and the ledger refuses all but the first.
+    const bool is_copy = command.is_refused() && request.starts_with("record_movement");
+    const bool is_news = told_.insert(what).second && !is_copy;
+    const std::string repeats_reply = command.reply.value("purchase", "") + " is now " + reply;
+    for (const std::string& change : changes) {
+      what += change == repeats_reply ? "" : "; " + change;
+    }
+    if (changes.empty() && command.status == kCreated && sources_.subject.is_about_stock()) {
+      what += "; the free stock stays the same";
+    }
+    const auto branches =
+        sources_.notes.branches.find({entry.index, &command - entry.commands.data()});
+    if (branches != sources_.notes.branches.end()) {
+      what += fmt::format(" [{}]", fmt::join(branches->second, ", "));
+    }
+    const bool is_of_user = command.request.contains("user") && command.request.contains("key");
+    const Kind kind = is_of_user && !sources_.subject.is_about_stock() ? Kind::start
+                      : !changes.empty()                               ? Kind::change
+                      : request.starts_with("lease_")                  ? Kind::lease
+                      : is_news                                        ? Kind::decision
+                                                                       : Kind::idle;
+    add({.at_us = entry.at_us, .who = "ledger", .what = what, .more = ""}, "ledger.applied", kind,
+        !changes.empty());
+    if (command.call && is_of_user) {
+      note_request_if_changed(command, sources_.calls[*command.call], kind);
+    } else if (command.call && !sources_.subject.is_about_stock() && kind >= Kind::decision) {
+      note_basis_of(command, sources_.calls[*command.call], kind);
+      if (command.request.contains("staff")) {
+        note_requests_of_staff(sources_.calls[*command.call], kind);
+      }
+    }
+  }
+
+  // A worker proposes a command as soon as it has its answer or event. It serves many payments at
+  // once, so a call counts only if it is about the subject. But the commands that conclude from an
+  // absence may rest on any list.
+  void note_basis_of(const Command& command, const story::CallRow& proposal, Kind kind) {
+    const std::string type = command.request.value("type", "");
+    const bool may_rest_on_absence = std::ranges::count(kConclusions, type) != 0;
+    const bool copies_a_row = type == "record_movement" || type == "record_settlement";
+    std::optional<std::size_t> basis;
+    for (std::size_t i = 0; i < sources_.calls.size(); ++i) {
+      const story::CallRow& call = sources_.calls[i];
+      const Time_us known_us = sources_.is_bank(call.caller) ? call.arrived_us
+                               : call.caller == proposal.caller && sources_.is_bank(call.callee)
+                                   ? call.returned_us
+                                   : story::kNever;
+      if (known_us != story::kNever && known_us <= proposal.sent_us &&
+          known_us + kAtOnce_us >= proposal.sent_us &&
+          (is_about_subject(sources_, i) ||
+           (may_rest_on_absence && !sources_.is_bank(call.caller))) &&
+          !(basis && sources_.is_bank(call.caller) &&
+            !sources_.is_bank(sources_.calls[*basis].caller))) {
+        basis = i;
+      }
+    }
+    if (basis) {
+      made_.bases[*basis] = std::max(made_.bases[*basis], copies_a_row ? Kind::lease : kind);
+    } else {
+      add_reads_before(proposal, kind);
+    }
+  }
+
+  // The calls of HTTP that the proposer was serving when it sent the proposal.
+  std::vector<std::size_t> served_during(const story::CallRow& proposal) const {
+    constexpr Time_us kLongestRequest_us = 30'000'000;
+    std::vector<std::size_t> served;
+    for (std::size_t i = 0; i < sources_.calls.size(); ++i) {
+      const story::CallRow& row = sources_.calls[i];
+      const Time_us end_us =
+          row.answered_us == story::kNever ? row.arrived_us + kLongestRequest_us : row.answered_us;
+      if (row.is_http() && row.callee == proposal.caller && row.arrived_us != story::kNever &&
+          row.arrived_us <= proposal.sent_us && end_us >= proposal.sent_us) {
+        served.push_back(i);
+      }
+    }
+    return served;
+  }
+
+  // The confirmation of a restore names no payment, but settles many.
+  void note_requests_of_staff(const story::CallRow& proposal, Kind kind) {
+    for (const std::size_t i : served_during(proposal)) {
+      if (is_to_desk(sources_, i)) {
+        made_.bases[i] = std::max(made_.bases[i], kind);
+      }
+    }
+  }
+
+  // The command of a user stands for the request, unless it says something else.
+  void note_request_if_changed(const Command& command, const story::CallRow& proposal, Kind kind) {
+    std::optional<std::size_t> last;
+    for (const std::size_t i : served_during(proposal)) {
+      const calls::Request& request = sources_.call(i).request;
+      if (says_the_same(request, command.request)) {
+        return;
+      }
+      last = request.idempotency_key.empty() ? last : i;
+    }
+    if (last) {
+      made_.bases[*last] = std::max(kind, Kind::decision);
+    }
+  }
+
+  // A command that follows no answer of the bank rests on what its proposer has read in the ledger.
+  void add_reads_before(const story::CallRow& proposal, Kind kind) {
+    for (std::size_t i = 0; i < sources_.calls.size(); ++i) {
+      const story::CallRow& row = sources_.calls[i];
+      const calls::Request& request = sources_.call(i).request;
+      if (row.caller == proposal.caller && row.protocol == calls::Protocol::rpc &&
+          request.only_reads() && row.returned_us != story::kNever &&
+          row.returned_us <= proposal.sent_us && row.returned_us + kAtOnce_us >= proposal.sent_us &&
+          sources_.subject.is_named_in(
+              std::string_view(request.parameters.at(0).value.value_or(""))) &&
+          request.operation != "read session" && !made_.bases.contains(i)) {
+        made_.bases[i] = kind;
+        add({.at_us = row.returned_us,
+             .who = sources_.story.hosts[row.caller].name,
+             .what = sources_.phrases.read_of(sources_.call(i)),
+             .more = ""},
+            "request", kind);
+      }
+    }
+  }
+
+  const Sources& sources_;
+  CommandRows made_;
+  std::set<std::string> told_;                    // commands with their replies
+  std::map<std::string, std::int64_t> balances_;  // of accounts, less what is pending
+  std::map<std::string, std::int64_t> unsold_;    // of accounts, with what is pending
+};
+
+}  // namespace
+
+CommandRows command_rows(const Sources& sources) { return CommandRowMaker(sources).make(); }
+
+}  // namespace trail
