@@ -67,6 +67,7 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"refund_balance", {"provider_lane.refunded_to_the_balance"}},
       {"refund_errors", {"provider_lane.refund_failed", "cashier.outcome_unknown"}},
       {"late_refund", {"archive.purchase_stayed"}},
+      {"settlement_backlog", {"payouts.found_by_settlement"}},
       {"payout_pause", {"client.won"}},
       {"payout_clock", {"desk.payout_may_be_on_its_way"}},
       {"first_payments", {"saga.sold_out"}},
