@@ -68,6 +68,7 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"refund_errors", {"provider_lane.refund_failed", "cashier.outcome_unknown"}},
       {"late_refund", {"archive.purchase_stayed"}},
       {"settlement_backlog", {"payouts.found_by_settlement"}},
+      {"failing_reads", {"client.won"}},
       {"payout_pause", {"client.won"}},
       {"payout_clock", {"desk.payout_may_be_on_its_way"}},
       {"first_payments", {"saga.sold_out"}},

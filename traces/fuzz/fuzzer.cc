@@ -112,7 +112,7 @@ bool Fuzzer::goes_on() {
 }
 
 // Seeds find other failures. So they get half of the work beside small scenes, counted in events so
-// that it is reproducible, and a quarter while the search works through the faults at the provider.
+// that it is reproducible, and a sixth while the search works through the faults at the provider.
 // Otherwise they get the last quarter of the time or of the runs.
 bool Fuzzer::may_aim() const {
   if (!rounds_ || rounds_->is_over() || is_stopped()) {
@@ -121,7 +121,7 @@ bool Fuzzer::may_aim() const {
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
   if (subject_.aiming->is_beside_seeds) {
     return !time_is_over() && (!most || totals_.started < *most) &&
-           aimed_events_ <= other_events_ * (rounds_->prefers_provider() ? 3 : 1);
+           aimed_events_ <= other_events_ * (rounds_->prefers_provider() ? 5 : 1);
   }
   return (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
          (!most || totals_.started < *most - (*most / 4));

@@ -23,10 +23,10 @@ constexpr int kLastRankOfFurtherSeeds = 2;
 constexpr std::uint64_t kSmallestRound = 4;
 constexpr std::uint64_t kLargestRound = 32;
 constexpr std::uint64_t kRunsPerRandomRun = 4;
-// The first runs of each scene take its most promising aims, wherever they are. Afterwards only one
-// in so many does, while single faults at the provider wait.
+// The first runs of each scene take its most promising aims, wherever they are. Afterwards, while
+// single faults at the provider wait, only one in so many does, and as few are random.
 constexpr std::uint64_t kFirstRunsOfAScene = 3;
-constexpr std::uint64_t kRunsPerRunOfAnyAims = 6;
+constexpr std::uint64_t kRunsPerRunOfAnyAims = 8;
 
 // With concurrent requests `serving` is a guess, so other timing alone would make new sites.
 Site without_serving(Site site) {
@@ -242,7 +242,9 @@ std::vector<Planned> Planner::next_round() {
     round_.push_back({.path = path, .entries = {}, .plan = {}});
   }
   const bool is_calm = !round_.empty();
-  const std::uint64_t random = random_scenes_.empty() ? 0 : size / kRunsPerRandomRun;
+  const std::uint64_t runs_per_random_run =
+      prefers_provider_ ? kRunsPerRunOfAnyAims : kRunsPerRandomRun;
+  const std::uint64_t random = random_scenes_.empty() ? 0 : size / runs_per_random_run;
   while (!is_calm && round_.size() + random < size) {
     Run run = next_run();
     if (run.entries.empty()) {
