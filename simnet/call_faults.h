@@ -46,6 +46,10 @@ class CallFaults {
   // The rule that makes this call fail, or null. Valid until that rule is removed.
   const CallRule* strike(const std::string& call);
 
+  // It is told of each call over the network that fails, with the first bytes of its request. It
+  // must not change the world. May be empty.
+  std::function<void(const CallRule&, const std::string& call, std::string_view bytes)> observer;
+
  private:
   struct Active {
     CallRule rule;

@@ -12,7 +12,11 @@ void TcpEnd::begin_call(std::string_view bytes) {
   if (!faults.any() || is_silent_) {
     return;
   }
-  if (const CallRule* rule = faults.strike(world().network().call_namer()(remote.port(), bytes))) {
+  const std::string call = world().network().call_namer()(remote.port(), bytes);
+  if (const CallRule* rule = faults.strike(call)) {
+    if (faults.observer) {
+      faults.observer(*rule, call, bytes);
+    }
     stall_ = rule->stall;
     loses_answer_ = !rule->loses_request;
     if (rule->loses_request) {

@@ -116,7 +116,7 @@ class PaymentSteps final : public Monitor {
             "the next step of a payment follows from the last answer",
             std::string(step) + " instead of " +
                 std::string(own.allowed.empty() ? kNoStep : *own.allowed.begin()) + " for " +
-                own.payment.payment);
+                (payment == nullptr ? own.payment : *payment).payment);
     require(context,
             payment == nullptr || (payment->payment == own.payment.payment &&
                                    (step == "record" || payment->object == own.payment.object)),

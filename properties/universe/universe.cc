@@ -286,7 +286,7 @@ void Universe::listen_to_probes() {
       on_probe_(name);
     }
     if (watcher_ != nullptr) {
-      watcher_->on_probe(name);
+      watcher_->on_probe(world_.now(), world_.running_host()->name(), name);
     }
   });
 }

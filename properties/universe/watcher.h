@@ -34,7 +34,7 @@ class Watcher {
   virtual void on_books(simnet::Time, const Evidence&) {}
   // A process of that host has passed a tracepoint, or hit a coverage probe.
   virtual void on_tracepoint(simnet::Time, const std::string& /*host*/, const probe::Tracepoint&) {}
-  virtual void on_probe(std::string_view /*name*/) {}
+  virtual void on_probe(simnet::Time, const std::string& /*host*/, std::string_view /*name*/) {}
 };
 
 }  // namespace properties

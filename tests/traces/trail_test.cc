@@ -94,12 +94,25 @@ TEST_F(MoneyTrail, AnErrorThatAFaultHasInjectedIsTheAnswer) {
                    {R"(POST /v1/charges, key \S+ \{[^}]*\} → 500 by the fault)"});
 }
 
+// Such a fault drops the answer within the caller, after the network has delivered it.
+TEST_F(MoneyTrail, AnAnswerThatItsCallerNeverSawIsNone) {
+  folder_.write("plan.json", R"({"version": 1, "faults": [
+    {"kind": "call_error", "at_ms": 0, "for_ms": 10000, "hosts": ["app-1", "app-2"],
+     "calls": ["POST /v1/charges"], "error_permille": 1000},
+    {"kind": "call_error", "at_ms": 0, "for_ms": 10000, "hosts": ["app-1", "app-2"],
+     "calls": ["GET /v1/*"], "error_permille": 1000, "loses": "request"}]})");
+  expect_explained("M29", {"run", "--scenario", "purchase_bank", "--plan", "plan.json"},
+                   {R"(app-\d POST /v1/charges, key \S+ \{[^}]*\} → no answer)",
+                    R"(GET /v1/outcomes/\S+ → no answer; it never arrives)",
+                    R"(app-\d proposes record_charge \S+ \{outcome=declined\})"});
+}
+
 // The rules expect no change of the wallet from the second command, so the oracle does not read it.
 TEST_F(MoneyTrail, AChangeThatTheRulesDoNotExpectIsShownWithItsCommand) {
   folder_.write("scene.json", R"({"version": 1, "like": "failed_refund", "outcomes_only": true})");
   expect_explained("F05", {"run", "--scenario", "./scene.json", "--seed", "1"},
                    {"FAILS TO REFUND", R"(\{state=failed[^;]*; WALLET\S+ \+\d)",
-                    R"(\{kind=refund_failure[^;]*; WALLET\S+ \+\d)"});
+                    R"(kind=refund_failure[^;]*; WALLET\S+ \+\d)"});
 }
 
 trail::Row row_at(std::int64_t second, const std::string& what, trail::Row::Kind kind) {

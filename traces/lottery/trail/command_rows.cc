@@ -30,6 +30,18 @@ bool is_housekeeping(const Command& command) {
          (type == "session_put" && command.request.value("user", "") != lottery::kLedgerItself);
 }
 
+bool is_lease(const Command& command) {
+  return command.request.value("type", "").starts_with("lease_");
+}
+
+bool is_of_user(const Command& command) {
+  return command.request.contains("user") && command.request.contains("key");
+}
+
+std::int64_t position_of(const Command& command, const Entry& entry) {
+  return &command - entry.commands.data();
+}
+
 // Whether the app server has passed on the key and the numbers of a user's request as they were.
 bool says_the_same(const calls::Request& request, const faults::Json& command) {
   const faults::Json body = faults::Json::parse(request.body, nullptr, false);
@@ -114,25 +126,23 @@ class CommandRowMaker {
   void add_entry(const Entry& entry) {
     const std::vector<std::string> changes = changes_by(entry);
     std::vector<const Command*> shown;
-    const auto is_lease = [](const Command* it) {
-      return it->request.value("type", "").starts_with("lease_");
-    };
     const auto may_have_changed = [&](const Command& it) {
       const std::string user = it.request.value("user", "");
       const bool is_of_another_user = !user.empty() && !sources_.subject.has_user(user);
-      return !is_housekeeping(it) && !is_lease(&it) && !is_of_another_user;
+      return !is_housekeeping(it) && !is_lease(it) && !is_of_another_user;
     };
     const bool lacks_cause =
         !changes.empty() && std::ranges::none_of(entry.commands, [&](const Command& it) {
-          return concerns(it) && !is_lease(&it);
+          return concerns(it) && !is_lease(it);
         });
     for (const Command& command : entry.commands) {
-      if (concerns(command) || (lacks_cause && may_have_changed(command))) {
+      if (concerns(command) || is_accused(entry, command) ||
+          (lacks_cause && may_have_changed(command))) {
         shown.push_back(&command);
       }
     }
     const auto last_write = std::find_if(shown.rbegin(), shown.rend(), [&](const Command* it) {
-      return !is_lease(it) && !it->is_refused();
+      return !is_lease(*it) && !it->is_refused();
     });
     for (const Command* const command : shown) {
       const bool has_changes = command == (last_write == shown.rend() ? shown.back() : *last_write);
@@ -140,14 +150,72 @@ class CommandRowMaker {
     }
   }
 
+  // Whether the violation names this very command.
+  bool is_accused(const Entry& entry, const Command& command) const {
+    const std::string& what = sources_.violation.what;
+    const std::string key = is_of_user(command) ? command.request.value("key", "") : "";
+    return what.find(fmt::format("entry {}, command {}:", entry.index,
+                                 position_of(command, entry))) != std::string::npos ||
+           (!key.empty() && what.find(key) != std::string::npos &&
+            sources_.subject.has_user(command.request.value("user", "")));
+  }
+
+  // The probes of its proposer just before, and then those of the rules. A lease is about many.
+  std::string probes_of(const Entry& entry, const Command& command) const {
+    constexpr Time_us kJustBefore_us = 200;
+    std::vector<std::string> names;
+    if (command.call && !is_of_user(command)) {
+      const story::CallRow& proposal = sources_.calls[*command.call];
+      for (const Notes::Mark& probe : sources_.notes.probes) {
+        if (probe.at_us <= proposal.sent_us && probe.at_us + kJustBefore_us >= proposal.sent_us &&
+            probe.host == sources_.caller_of(proposal) &&
+            probe.name != "cashier.told_by_an_event" &&
+            std::ranges::count(names, probe.name) == 0) {
+          names.push_back(probe.name);
+        }
+      }
+    }
+    const auto branches = sources_.notes.branches.find({entry.index, position_of(command, entry)});
+    if (branches != sources_.notes.branches.end()) {
+      names.insert(names.end(), branches->second.begin(), branches->second.end());
+    }
+    return names.empty() || is_lease(command) ? "" : fmt::format(" [{}]", fmt::join(names, ", "));
+  }
+
+  Kind kind_of(const Entry& entry, const Command& command, bool is_news, bool has_changes) const {
+    const std::string type = command.request.value("type", "");
+    if (is_news &&
+        (is_accused(entry, command) || (type == "end_bank_calls" && concerns(command)))) {
+      return Kind::essential;
+    }
+    if (is_of_user(command) && !sources_.subject.is_about_stock()) {
+      return is_news ? Kind::start : Kind::idle;
+    }
+    if (type == "credit_prizes" && !concerns(command) && !sources_.subject.references().empty() &&
+        sources_.violation.what.find("WALLET[") == std::string::npos &&
+        sources_.violation.what.find("prize") == std::string::npos) {
+      return Kind::read;  // it only shows where a balance has come from
+    }
+    if (has_changes || (is_news && type.ends_with("_stray") && !command.is_refused())) {
+      return Kind::change;
+    }
+    if (is_lease(command)) {
+      return Kind::lease;
+    }
+    return is_news ? Kind::decision : Kind::idle;
+  }
+
   void add_command(const Entry& entry, const Command& command,
                    const std::vector<std::string>& changes) {
+    const story::CallRow* const proposal = command.call ? &sources_.calls[*command.call] : nullptr;
     const std::string request = sources_.phrases.request_of(command);
     const std::string reply = sources_.phrases.reply_of(command);
     std::string what = request + " → " + reply;
     // Several workers copy each row of the bank, and the ledger refuses all but the first.
-    const bool is_copy = command.is_refused() && request.starts_with("record_movement");
-    const bool is_news = told_.insert(what).second && !is_copy;
+    const bool is_copy = command.is_refused() && command.reply.value("error", "") != "unmatched" &&
+                         request.starts_with("record_movement");
+    const Kind kind =
+        kind_of(entry, command, told_.insert(what).second && !is_copy, !changes.empty());
     const std::string repeats_reply = command.reply.value("purchase", "") + " is now " + reply;
     for (const std::string& change : changes) {
       what += change == repeats_reply ? "" : "; " + change;
@@ -155,25 +223,22 @@ class CommandRowMaker {
     if (changes.empty() && command.status == kCreated && sources_.subject.is_about_stock()) {
       what += "; the free stock stays the same";
     }
-    const auto branches =
-        sources_.notes.branches.find({entry.index, &command - entry.commands.data()});
-    if (branches != sources_.notes.branches.end()) {
-      what += fmt::format(" [{}]", fmt::join(branches->second, ", "));
+    if (proposal != nullptr && !sources_.is_answered(*proposal)) {
+      what += "; the reply is lost";
     }
-    const bool is_of_user = command.request.contains("user") && command.request.contains("key");
-    const Kind kind = is_of_user && !sources_.subject.is_about_stock() ? Kind::start
-                      : !changes.empty()                               ? Kind::change
-                      : request.starts_with("lease_")                  ? Kind::lease
-                      : is_news                                        ? Kind::decision
-                                                                       : Kind::idle;
-    add({.at_us = entry.at_us, .who = "ledger", .what = what, .more = ""}, "ledger.applied", kind,
-        !changes.empty());
-    if (command.call && is_of_user) {
-      note_request_if_changed(command, sources_.calls[*command.call], kind);
-    } else if (command.call && !sources_.subject.is_about_stock() && kind >= Kind::decision) {
-      note_basis_of(command, sources_.calls[*command.call], kind);
+    what += probes_of(entry, command);
+    add({.at_us = entry.at_us,
+         .who = proposal == nullptr ? "ledger" : sources_.caller_of(*proposal),
+         .what = (proposal == nullptr ? "" : "proposes ") + what,
+         .more = ""},
+        "ledger.applied", kind, !changes.empty());
+    if (proposal != nullptr && is_of_user(command)) {
+      note_request_if_changed(command, *proposal, kind);
+    } else if (proposal != nullptr && !sources_.subject.is_about_stock() &&
+               kind >= Kind::decision) {
+      note_basis_of(command, *proposal, std::min(kind, Kind::change));
       if (command.request.contains("staff")) {
-        note_requests_of_staff(sources_.calls[*command.call], kind);
+        note_requests_of_staff(*proposal, std::min(kind, Kind::decision));
       }
     }
   }
@@ -190,7 +255,7 @@ class CommandRowMaker {
       const story::CallRow& call = sources_.calls[i];
       const Time_us known_us = sources_.is_bank(call.caller) ? call.arrived_us
                                : call.caller == proposal.caller && sources_.is_bank(call.callee)
-                                   ? call.returned_us
+                                   ? (sources_.is_answered(call) ? call.returned_us : story::kNever)
                                    : story::kNever;
       if (known_us != story::kNever && known_us <= proposal.sent_us &&
           known_us + kAtOnce_us >= proposal.sent_us &&
@@ -244,7 +309,7 @@ class CommandRowMaker {
       last = request.idempotency_key.empty() ? last : i;
     }
     if (last) {
-      made_.bases[*last] = std::max(kind, Kind::decision);
+      made_.bases[*last] = std::clamp(kind, Kind::decision, Kind::change);
     }
   }
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
+#include <regex>
 
+#include "properties/universe/scenario.h"
 #include "traces/text.h"
 
 namespace trail {
@@ -35,7 +37,7 @@ std::int64_t injected_status(const story::Story& story, const story::CallRow& ro
 std::string answer_of(const Sources& sources, std::size_t index) {
   const story::CallRow& row = sources.calls[index];
   const calls::Call& call = sources.call(index);
-  if (call.answer && !row.is_unanswered()) {
+  if (call.answer && sources.is_answered(row)) {
     return sources.phrases.answer_of(call.request, *call.answer);
   }
   if (const std::int64_t status = injected_status(sources.story, row); status != 0) {
@@ -56,7 +58,7 @@ std::optional<std::size_t> call_read_by(const Sources& sources, const Notes::Rea
   for (std::size_t i = 0; i < sources.calls.size(); ++i) {
     const story::CallRow& row = sources.calls[i];
     const bool has_just_ended =
-        row.is_unanswered() ||
+        !sources.is_answered(row) ||
         (row.returned_us <= reading.at_us && row.returned_us + kAtOnce_us >= reading.at_us);
     if (sources.story.hosts[row.caller].name == reading.host && sources.is_bank(row.callee) &&
         row.sent_us < reading.at_us && has_just_ended && is_about_subject(sources, i) &&
@@ -70,7 +72,7 @@ std::optional<std::size_t> call_read_by(const Sources& sources, const Notes::Rea
 std::map<std::size_t, std::string> readings_by_call(const Sources& sources) {
   std::map<std::size_t, std::string> readings;
   for (const Notes::Reading& reading : sources.notes.readings) {
-    if (reading.at_us <= sources.violation.at_us &&
+    if (reading.at_us <= sources.until_us &&
         sources.subject.is_named_in(std::string_view(reading.payment))) {
       if (const std::optional<std::size_t> call = call_read_by(sources, reading)) {
         readings.emplace(*call, reading.standing);
@@ -102,17 +104,31 @@ bool is_chosen_by_itself(const Sources& sources, std::size_t index, Time_us last
          is_about_subject(sources, index);
 }
 
+// The key of a refund or payout is what shows why there are two.
+Kind kind_of(const Sources& sources, std::size_t index, bool has_failed) {
+  static const std::regex kMovesMoney(R"(^POST /v1/(charges|refunds|payouts|transfers)\b)");
+  const story::CallRow& row = sources.calls[index];
+  const std::string& text = sources.call(index).request.text;
+  if (sources.is_bank(row.caller) || (is_to_desk(sources, index) && has_failed)) {
+    return Kind::read;
+  }
+  if (sources.is_bank(row.callee) && std::regex_search(text, kMovesMoney)) {
+    const bool is_of_lottery = sources.story.hosts[row.caller].role == "app";
+    return is_of_lottery && !text.starts_with("POST /v1/charges") ? Kind::essential : Kind::change;
+  }
+  if (has_failed) {
+    return Kind::failure;
+  }
+  return text.starts_with("POST") ? Kind::decision : Kind::read;
+}
+
 // `reading`: may be empty.
 Row row_of(const Sources& sources, std::size_t index, const std::string& reading) {
   const story::CallRow& row = sources.calls[index];
   const calls::Call& call = sources.call(index);
-  const bool is_answered = call.answer && !row.is_unanswered();
+  const bool is_answered = call.answer && sources.is_answered(row);
   const bool has_failed = !is_answered || row.has_failed;
   const bool is_event = sources.is_bank(row.caller);
-  const Kind kind = is_event                                ? Kind::read
-                    : has_failed                            ? Kind::failure
-                    : call.request.text.starts_with("POST") ? Kind::decision
-                                                            : Kind::read;
   std::string what = (is_event ? "sends " : "") + sources.phrases.request_of(call);
   if (!is_event || has_failed) {
     const std::string answer = answer_of(sources, index);
@@ -123,11 +139,27 @@ Row row_of(const Sources& sources, std::size_t index, const std::string& reading
   // A look is told when its answer comes, because that is what the next decision rests on.
   const bool is_look = is_answered && call.request.text.starts_with("GET");
   return trail::row_of(
-      {.at_us = is_look ? std::min(row.returned_us, sources.violation.at_us) : row.sent_us,
+      {.at_us = is_look ? std::min(row.returned_us, sources.until_us) : row.sent_us,
        .who = sources.story.hosts[row.caller].name,
        .what = what,
        .more = ""},
-      event_of(sources, row), kind);
+      event_of(sources, row), kind_of(sources, index, has_failed));
+}
+
+// What the client has reported rests on these, also if they lack the subject.
+void add_last_calls_of_drill(const Sources& sources, Bases& bases) {
+  constexpr int kCalls = 3;
+  const bool is_about_list = sources.violation.what.find("list") != std::string::npos;
+  int left = kCalls;
+  for (std::size_t i = sources.calls.size(); i-- > 0 && left > 0;) {
+    const story::CallRow& row = sources.calls[i];
+    if (row.sent_us <= sources.until_us && sources.is_bank(row.callee) &&
+        sources.caller_of(row) == properties::kDrillHost &&
+        (!is_about_list || row.operation.ends_with("balance_transactions"))) {
+      bases[i] = Kind::essential;
+      --left;
+    }
+  }
 }
 
 }  // namespace
@@ -148,15 +180,19 @@ bool is_about_subject(const Sources& sources, std::size_t index) {
                        request.body + " " + (call.answer ? call.answer->body : "")));
 }
 
-std::vector<Row> http_rows(const Sources& sources, const Bases& bases, Time_us last_command_us) {
+std::vector<Row> http_rows(const Sources& sources, Bases bases, Time_us last_command_us) {
+  if (sources.violation.property == "S85") {
+    add_last_calls_of_drill(sources, bases);
+  }
   std::map<std::size_t, std::string> readings = readings_by_call(sources);
   std::vector<Row> rows;
   for (std::size_t i = 0; i < sources.calls.size(); ++i) {
     const story::CallRow& call = sources.calls[i];
     const auto basis = bases.find(i);
-    if (call.is_http() && call.sent_us <= sources.violation.at_us &&
+    if (call.is_http() && call.sent_us <= sources.until_us &&
         (basis != bases.end() || is_chosen_by_itself(sources, i, last_command_us))) {
       Row& row = rows.emplace_back(row_of(sources, i, readings[i]));
+      row.is_change = false;
       row.kind = basis == bases.end() ? row.kind : std::max(row.kind, basis->second);
     }
   }

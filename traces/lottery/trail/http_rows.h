@@ -13,7 +13,6 @@ bool is_to_desk(const Sources& sources, std::size_t index);
 bool is_about_subject(const Sources& sources, std::size_t index);
 
 // The calls in `bases`, and those about the subject.
-std::vector<Row> http_rows(const Sources& sources, const Bases& bases,
-                           story::Time_us last_command_us);
+std::vector<Row> http_rows(const Sources& sources, Bases bases, story::Time_us last_command_us);
 
 }  // namespace trail

@@ -34,12 +34,30 @@ const char* name_of(lottery::Standing::Is is) {
 
 }  // namespace
 
+NoteTaker::NoteTaker(properties::Universe& universe, bool reads_all_rows)
+    : Collector(universe, reads_all_rows) {
+  for (const auto& host : universe.hosts()) {
+    host->network_calls().observer = [this, &world = universe.world(), name = host->name()](
+                                         const simnet::CallRule& rule, const std::string& call,
+                                         std::string_view bytes) {
+      notes_.losses.push_back({.at_us = traces::microseconds(world.now()),
+                               .host = name,
+                               .operation = call,
+                               .request = std::string(bytes),
+                               .is_of_request = rule.loses_request});
+    };
+  }
+}
+
 void NoteTaker::on_tracepoint(simnet::Time at, const std::string& host,
                               const probe::Tracepoint& point) {
   if (const auto* began = point.as<lottery::CommandBegan>()) {
     command_.emplace(began->entry, began->position);
   } else if (point.as<lottery::CommandEnded>() != nullptr) {
     command_.reset();
+  } else if (const auto* archived = point.as<lottery::PurchaseArchived>()) {
+    notes_.archived.push_back(
+        {.at_us = traces::microseconds(at), .host = host, .name = std::string(archived->purchase)});
   } else if (const auto* answered = point.as<lottery::ProviderAnswered>()) {
     notes_.readings.push_back({.at_us = traces::microseconds(at),
                                .host = host,
@@ -48,12 +66,18 @@ void NoteTaker::on_tracepoint(simnet::Time at, const std::string& host,
   }
 }
 
-// The probes of the archive, of locks and of the disk say nothing about a payment.
-void NoteTaker::on_probe(std::string_view name) {
-  static const std::set<std::string_view> kAreasOfMoney{
-      "bank_lane", "provider_lane", "saga", "payouts", "movements", "disputes", "prizes"};
-  if (command_ && kAreasOfMoney.contains(name.substr(0, name.find('.')))) {
+// The probes of other areas, such as locks and disks, say nothing about a payment.
+void NoteTaker::on_probe(simnet::Time at, const std::string& host, std::string_view name) {
+  static const std::set<std::string_view> kOfRules{"bank_lane", "provider_lane", "saga",  "payouts",
+                                                   "movements", "disputes",      "prizes"};
+  static const std::set<std::string_view> kOfProposers{"worker", "cashier", "stripe", "desk",
+                                                       "winners"};
+  const std::string_view area = name.substr(0, name.find('.'));
+  if (command_ && kOfRules.contains(area)) {
     notes_.branches[*command_].emplace(name);
+  } else if (kOfProposers.contains(area)) {
+    notes_.probes.push_back(
+        {.at_us = traces::microseconds(at), .host = host, .name = std::string(name)});
   }
 }
 

@@ -12,11 +12,12 @@ namespace trail {
 
 class NoteTaker final : public witness::Collector {
  public:
-  using Collector::Collector;
+  // As for a Collector.
+  NoteTaker(properties::Universe& universe, bool reads_all_rows);
 
   void on_tracepoint(simnet::Time at, const std::string& host,
                      const probe::Tracepoint& point) override;
-  void on_probe(std::string_view name) override;
+  void on_probe(simnet::Time at, const std::string& host, std::string_view name) override;
 
   const Notes& notes() const { return notes_; }
 

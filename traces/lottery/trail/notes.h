@@ -1,6 +1,7 @@
 // What a run has decided within its processes, which no message or event of its story shows.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -20,11 +21,35 @@ struct Notes {
     std::string payment;   // such as "charge-p6.0-1"
     std::string standing;  // such as "declined"
   };
+  // A call that a fault has made fail within its caller, so the network does not show that.
+  struct Loss {
+    story::Time_us at_us = 0;
+    std::string host;
+    std::string operation;  // such as "GET /v1/transfers"
+    std::string request;    // its first bytes
+    bool is_of_request = false;
+  };
+  struct Mark {
+    story::Time_us at_us = 0;
+    std::string host;
+    std::string name;
+  };
   using CommandPlace = std::pair<std::int64_t, std::int64_t>;  // its entry, and its position there
 
   std::vector<Reading> readings;
-  // The coverage probes that a command has hit in the ledger's rules.
+  std::vector<Loss> losses;
+  std::vector<Mark> archived;  // purchases
+  // Coverage probes: those of workers and desks, and those that a command has hit in the rules.
+  std::vector<Mark> probes;
   std::map<CommandPlace, std::set<std::string>> branches;
+
+  bool loses_answer_of(const std::string& caller, story::Time_us sent_us) const {
+    constexpr story::Time_us kSameMoment_us = 100;
+    return std::ranges::any_of(losses, [&](const Loss& it) {
+      return !it.is_of_request && it.host == caller && it.at_us <= sent_us &&
+             sent_us <= it.at_us + kSameMoment_us;
+    });
+  }
 };
 
 }  // namespace trail

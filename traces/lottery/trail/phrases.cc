@@ -30,10 +30,11 @@ bool is_shown_of_command(const std::string& name, const Json& value) {
 }
 
 bool is_shown_of_reply(const std::string& name, const Json& value) {
-  static const Names kLeftOut{"kind",    "reference", "amount",  "purchase", "user",      "draw",
-                              "count",   "price",     "object",  "detail",   "attempt",   "state",
-                              "error",   "payout",    "payment", "sends",    "is_wanted", "job",
-                              "payload", "due_us",    "account", "closed"};
+  static const Names kLeftOut{"kind",     "reference", "amount",  "purchase", "user",      "draw",
+                              "count",    "price",     "object",  "detail",   "attempt",   "state",
+                              "error",    "payout",    "payment", "sends",    "is_wanted", "job",
+                              "payload",  "due_us",    "account", "closed",   "session",   "data",
+                              "customer", "decision",  "recorded"};
   return is_shown_of_command(name, value) && !kLeftOut.contains(name);
 }
 
@@ -74,7 +75,8 @@ bool is_shown_of_bank(const std::string& name, const Json& value) {
 
 // By these the lottery decides whether an item of a list is the one that it looks for.
 bool is_shown_of_item(const std::string& name, const Json& value) {
-  return name == "amount" || (name == "metadata" && !is_blank(value)) ||
+  return name == "amount" ||
+         ((name == "metadata" || name == "balance_transaction") && !is_blank(value)) ||
          is_shown_of_bank(name, value);
 }
 
@@ -153,8 +155,12 @@ std::string Phrases::request_of(const Command& command) const {
       rest.erase("purchase");
     }
   }
-  if (rest.value("type", "") == "record_movement") {
-    rest.erase("movement");
+  if (rest.value("payout", "") != "" && text.find(rest.value("payout", "")) != std::string::npos) {
+    rest.erase("payout");
+  }
+  // Without it the calls get no deadline, which is right only if the bank never forgets a key.
+  if (text == "lease_bank_calls" && rest.value("repeat_for_us", std::int64_t{0}) == 0) {
+    return text + " {repeat_for=none}";
   }
   return text + in_braces(members_of(rest, is_shown_of_command));
 }
@@ -238,6 +244,10 @@ std::string Phrases::answer_of(const calls::Request& request, const calls::Answe
   }
   if (body.is_object() && request.text.find(body.value("id", "\n")) != std::string::npos) {
     body.erase("id");
+  }
+  // A page of the settlement file without a time says nothing about the rows that it lacks.
+  if (body.is_object() && body.contains("rows") && is_blank(body.value("as_of_us", Json()))) {
+    body["as_of_us"] = "none";
   }
   return answer.status.substr(0, answer.status.find(' ')) +
          (body.is_object() ? in_braces(members_of(body, is_shown_of_bank)) : "");

@@ -20,6 +20,7 @@ inline constexpr story::Time_us kAtOnce_us = 100'000;
 struct Sources {
   const story::Story& story;
   const story::Violation& violation;
+  story::Time_us until_us;  // the violation, or a little later
   const Notes& notes;
   const std::vector<Entry>& entries;
   const Subject& subject;
@@ -27,6 +28,12 @@ struct Sources {
   const std::vector<story::CallRow>& calls;  // one for each of Story::calls
 
   bool is_bank(story::HostIndex host) const { return trail::is_bank(story, host); }
+  const std::string& caller_of(const story::CallRow& row) const {
+    return story.hosts[row.caller].name;
+  }
+  bool is_answered(const story::CallRow& row) const {
+    return row.returned_us != story::kNever && !notes.loses_answer_of(caller_of(row), row.sent_us);
+  }
   const calls::Call& call(std::size_t index) const { return (*story.calls)[index]; }
 };
 

@@ -103,8 +103,9 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
   if (references_.empty()) {
     ids_.insert(users_.begin(), users_.end());
   }
+  const bool is_about_payout = violation.what.find("withdraw") != std::string::npos;
   for (const story::PurchaseChange& change : story.purchases) {
-    if (ids_.contains(change.user) ||
+    if ((ids_.contains(change.user) && !is_about_payout) ||
         (has_all_of_draw && sku_.empty() && ids_.contains(change.draw))) {
       references_.insert(change.purchase);
     }
@@ -116,13 +117,18 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
           command.reply.value("purchase", command.reply.value("payout", ""));
       const bool is_of_sku = has_all_of_draw && draws_.contains(command.reply.value("draw", "")) &&
                              command.reply.value("sku", "") == sku_;
-      if ((ids_.contains(user) || is_of_sku) && !reference.empty()) {
+      const bool is_of_user =
+          ids_.contains(user) && (!is_about_payout || reference.starts_with('w'));
+      if ((is_of_user || is_of_sku) && !reference.empty()) {
         references_.insert(reference);
       }
       if (references_.contains(reference) && !user.empty()) {
         users_.insert(user);
       }
     }
+  }
+  if (is_about_payout && !references_.empty()) {
+    std::erase_if(ids_, [&](const std::string& it) { return users_.contains(it); });
   }
   ids_.insert(references_.begin(), references_.end());
   const std::vector<story::CallRow> rows = story::call_rows(story);
@@ -135,6 +141,19 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
   for (const story::Event& event : story.events) {
     if (event.name == "bank.moved") {
       add_objects_in(Json::parse(event.fields, nullptr, false));
+    }
+  }
+  add_customers_of_staff(entries);
+}
+
+// A lost payment has no user in the ledger until staff name one.
+void Subject::add_customers_of_staff(const std::vector<Entry>& entries) {
+  for (const Entry& entry : entries) {
+    for (const Command& command : entry.commands) {
+      const std::string customer = command.request.value("customer", "");
+      if (!customer.empty() && is_named_in(command.request)) {
+        users_.insert(customer);
+      }
     }
   }
 }

@@ -42,6 +42,7 @@ class Subject {
   void add_references_in(std::string_view text);
   void add_purchases_changed_by_mentioned_entries(const story::Story& story,
                                                   const story::Violation& violation);
+  void add_customers_of_staff(const std::vector<Entry>& entries);
   void add_objects_in(const faults::Json& json);
 
   std::set<std::string> references_;

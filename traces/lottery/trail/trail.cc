@@ -9,6 +9,7 @@
 #include "properties/catalogue.h"
 #include "system/bank/money.h"
 #include "traces/lottery/trail/command_rows.h"
+#include "traces/lottery/trail/failure_rows.h"
 #include "traces/lottery/trail/http_rows.h"
 #include "traces/story/json.h"
 #include "traces/text.h"
@@ -23,12 +24,13 @@ constexpr std::size_t kRecords = 3;
 
 // Beside the outcomes, these judge commands and calls about money or prizes.
 constexpr auto kAboutMoney =
-    std::to_array<std::string_view>({"S5", "S7", "S12", "S21", "S47", "S76"});
+    std::to_array<std::string_view>({"S5", "S7", "S12", "S21", "S47", "S76", "S85"});
 // These also fail for reasons in which no record of money is wrong, and then name no payment.
 constexpr auto kSometimesAboutMoney =
-    std::to_array<std::string_view>({"S15", "S48", "S67", "S70", "S84", "S85", "L1"});
-// These fail at a step of a worker, just before the command that it proposes.
-constexpr auto kAboutSteps = std::to_array<std::string_view>({"S76", "S85"});
+    std::to_array<std::string_view>({"S15", "S48", "S67", "S70", "S84", "L1"});
+// These fail just before the command that they are about is applied.
+constexpr auto kAboutSteps = std::to_array<std::string_view>({"S56", "S76"});
+constexpr story::Time_us kUntilApplied_us = 500'000;
 
 bool is_about_money(const story::Violation& violation) {
   static const std::regex kPayment(R"(\b[pw]\d+\.\d+)");
@@ -40,7 +42,7 @@ bool is_about_money(const story::Violation& violation) {
          (row->is_about_outcomes() || std::ranges::count(kAboutMoney, violation.property) != 0);
 }
 
-// Movements of money, acts of staff, restarts of the ledger, and faults.
+// Movements of money, acts of staff, restarts of the ledger, archiving, and faults.
 std::vector<Row> event_rows(const Sources& sources) {
   const story::Story& story = sources.story;
   story::Words words(story);
@@ -56,7 +58,7 @@ std::vector<Row> event_rows(const Sources& sources) {
                       event.name.starts_with("restore.")));
     const bool is_restart =
         event.name == "ledger.recovered" && story::member_of(event, "applied_index") != "0";
-    if (event.at_us <= sources.violation.at_us && (moves || is_of_staff || is_restart) &&
+    if (event.at_us <= sources.until_us && (moves || is_of_staff || is_restart) &&
         (!moves || movements.insert(event.fields).second)) {
       rows.push_back(row_of(words.line({.of = story::Step::Of::event, .index = i}), event.name,
                             moves        ? Kind::essential
@@ -64,12 +66,47 @@ std::vector<Row> event_rows(const Sources& sources) {
                                          : Kind::decision));
     }
   }
+  std::set<std::string> archived;  // each replica moves it
+  for (const Notes::Mark& moved : sources.notes.archived) {
+    if (moved.at_us <= sources.until_us && !sources.subject.is_about_stock() &&
+        sources.subject.references().contains(moved.name) && archived.insert(moved.name).second) {
+      rows.push_back(row_of({.at_us = moved.at_us,
+                             .who = "ledger",
+                             .what = "moves " + moved.name + " to the archive",
+                             .more = ""},
+                            "archived", Kind::decision));
+    }
+  }
   for (const story::Step& step : sources.violation.steps) {
     if (step.of == story::Step::Of::span && story.spans[step.index].family != "down") {
-      rows.push_back(row_of(words.line(step), story.spans[step.index].kind, Kind::essential));
+      rows.push_back(row_of(words.line(step), story.spans[step.index].kind, Kind::start));
     }
   }
   return rows;
+}
+
+// If the bank has charged a purchase once, and money has moved for it after it was confirmed, the
+// mistake is most likely not in the steps up to the confirmation.
+void demote_plain_charges(const Sources& sources, std::vector<Row>& rows) {
+  for (const story::PurchaseChange& change : sources.story.purchases) {
+    if (change.state != "CONFIRMED" || !sources.subject.references().contains(change.purchase)) {
+      continue;
+    }
+    int charges = 0;
+    bool moves_later = false;
+    for (const story::BankRow& row : sources.story.bank) {
+      if (row.purchase == change.purchase && row.at_us <= sources.until_us) {
+        charges += row.kind == "charge" ? 1 : 0;
+        moves_later = moves_later || (row.kind != "charge" && row.at_us > change.at_us);
+      }
+    }
+    for (Row& row : rows) {
+      if (charges == 1 && moves_later && row.kind != Kind::essential &&
+          row.step.line.who != "FAULT" && row.step.line.at_us < change.at_us) {
+        row.kind = Kind::idle;
+      }
+    }
+  }
 }
 
 // The story has no rows of payouts, so this is what the ledger has last replied about it.
@@ -95,7 +132,7 @@ std::vector<std::string> records_of(const Sources& sources,
     const auto state = states.find(reference);
     std::vector<std::string> moves;
     for (const story::BankRow& row : sources.story.bank) {
-      if (row.purchase == reference && row.at_us <= sources.violation.at_us) {
+      if (row.purchase == reference && row.at_us <= sources.until_us) {
         moves.push_back(fmt::format("{} {}", row.kind, bank::money(row.amount)));
       }
     }
@@ -118,25 +155,29 @@ std::optional<commands::Trail> trail_to(const story::Story& story, const Notes& 
     return std::nullopt;
   }
   const bool is_about_step = std::ranges::count(kAboutSteps, violation.property) != 0;
-  const std::vector<Entry> entries =
-      entries_of(story, violation.at_us + (is_about_step ? kAtOnce_us : 0));
+  const story::Time_us until_us = violation.at_us + (is_about_step ? kUntilApplied_us : 0);
+  const std::vector<Entry> entries = entries_of(story, until_us);
   const Subject subject(story, violation, entries);
   const Phrases phrases(subject, entries.empty() ? 0 : entries[0].now_us - entries[0].at_us);
   const std::vector<story::CallRow> calls = story::call_rows(story);
   const Sources sources{.story = story,
                         .violation = violation,
+                        .until_us = until_us,
                         .notes = notes,
                         .entries = entries,
                         .subject = subject,
                         .phrases = phrases,
                         .calls = calls};
   auto [rows, bases, states] = command_rows(sources);
-  if (rows.empty()) {
+  if (rows.empty() && violation.property != "S85") {
     return std::nullopt;
   }
-  std::ranges::move(http_rows(sources, bases, rows.back().step.line.at_us),
+  const story::Time_us last_command_us = rows.empty() ? 0 : rows.back().step.line.at_us;
+  std::ranges::move(http_rows(sources, std::move(bases), last_command_us),
                     std::back_inserter(rows));
   std::ranges::move(event_rows(sources), std::back_inserter(rows));
+  std::ranges::move(failure_rows(sources), std::back_inserter(rows));
+  demote_plain_charges(sources, rows);
   return commands::Trail{.records = records_of(sources, states),
                          .steps = fitted(std::move(rows), kLines)};
 }

@@ -1,0 +1,13 @@
+// The rows of a trail for calls about the subject that have come to nothing: requests that a fault
+// has lost within their caller, and calls to the ledger without an answer or an entry of the log.
+#pragma once
+
+#include <vector>
+
+#include "traces/lottery/trail/sources.h"
+
+namespace trail {
+
+std::vector<Row> failure_rows(const Sources& sources);
+
+}  // namespace trail
