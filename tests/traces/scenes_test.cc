@@ -166,6 +166,15 @@ TEST(Scenes, TheyTakeTurnsAndBeginWithDifferentAims) {
   EXPECT_EQ(plans.size(), scenes.size());
 }
 
+TEST(Scenes, TheFaultsOfThoseThatLoseCallsMeetThem) {
+  for (const char* const name : {"failing_reads", "settlement_backlog"}) {
+    const std::vector<faults::Outcome> outcomes = play_scene(name).seen.outcomes;
+    EXPECT_FALSE(outcomes.empty()) << name;
+    EXPECT_EQ(std::ranges::count(outcomes, faults::Outcome::took_effect), std::ssize(outcomes))
+        << name;
+  }
+}
+
 TEST(Scenes, WatchingTheCallsChangesNoDigest) {
   const cli::Recipe recipe = cli::aimed_recipe(properties::load_scenario("refund"), 1, {});
   EXPECT_EQ(cli::play(recipe).report.digest, play_scene("refund").report.digest);

@@ -121,7 +121,7 @@ bool Fuzzer::may_aim() const {
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
   if (subject_.aiming->is_beside_seeds) {
     return !time_is_over() && (!most || totals_.started < *most) &&
-           aimed_events_ <= other_events_ * (rounds_->prefers_provider() ? 5 : 1);
+           aimed_events_ <= other_events_;
   }
   return (options_.time_us == 0 || elapsed_us() < options_.time_us / 4 * 3) &&
          (!most || totals_.started < *most - (*most / 4));
@@ -143,7 +143,9 @@ void Fuzzer::count_aimed(const Done& done) {
     fail(row, failure, done.first.result ? done.first.result->trace : "");
   }
   totals_.repeated += done.second ? 1 : 0;
-  aimed_events_ += row.events;
+  constexpr std::uint64_t kPerEventOfSeeds = 5;  // see may_aim()
+  const bool is_preferred = rounds_ && rounds_->prefers_provider();
+  aimed_events_ += is_preferred ? row.events / kPerEventOfSeeds : row.events;
   ++totals_.aimed_runs;
   count_events(row);
 }

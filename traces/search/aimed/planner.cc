@@ -24,7 +24,7 @@ constexpr std::uint64_t kSmallestRound = 4;
 constexpr std::uint64_t kLargestRound = 32;
 constexpr std::uint64_t kRunsPerRandomRun = 4;
 // The first runs of each scene take its most promising aims, wherever they are. Afterwards, while
-// single faults at the provider wait, only one in so many does, and as few are random.
+// single faults at the provider wait, one run in eight takes any aims, and one in eight is random.
 constexpr std::uint64_t kFirstRunsOfAScene = 3;
 constexpr std::uint64_t kRunsPerRunOfAnyAims = 8;
 
