@@ -90,7 +90,7 @@ std::string origin_of_difference(std::vector<lottery::Entry> entries, std::strin
     if (const std::string found = first_differing(entries, entries.size() - 1).second;
         !found.empty()) {
       const std::string text = garbled_text(command);
-      return "after " + (noticed.ends_with(text) ? "it" : text) + ": " + found +
+      return "after " + (noticed.ends_with(text) ? "the same command" : text) + ": " + found +
              history_of_last_command(entries);
     }
   }

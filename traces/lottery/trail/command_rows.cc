@@ -160,7 +160,8 @@ class CommandRowMaker {
             sources_.subject.has_user(command.request.value("user", "")));
   }
 
-  // The probes of its proposer just before, and then those of the rules. A lease is about many.
+  // The probes of its proposer just before, and then those of the rules. A lease is about many
+  // payments, and that an event has told of one shows in the row before.
   std::string probes_of(const Entry& entry, const Command& command) const {
     constexpr Time_us kJustBefore_us = 200;
     std::vector<std::string> names;
@@ -223,7 +224,7 @@ class CommandRowMaker {
     if (changes.empty() && command.status == kCreated && sources_.subject.is_about_stock()) {
       what += "; the free stock stays the same";
     }
-    if (proposal != nullptr && !sources_.is_answered(*proposal)) {
+    if (proposal != nullptr && proposal->is_unanswered()) {
       what += "; the reply is lost";
     }
     what += probes_of(entry, command);
@@ -255,7 +256,7 @@ class CommandRowMaker {
       const story::CallRow& call = sources_.calls[i];
       const Time_us known_us = sources_.is_bank(call.caller) ? call.arrived_us
                                : call.caller == proposal.caller && sources_.is_bank(call.callee)
-                                   ? (sources_.is_answered(call) ? call.returned_us : story::kNever)
+                                   ? call.returned_us
                                    : story::kNever;
       if (known_us != story::kNever && known_us <= proposal.sent_us &&
           known_us + kAtOnce_us >= proposal.sent_us &&
@@ -300,16 +301,23 @@ class CommandRowMaker {
 
   // The command of a user stands for the request, unless it says something else.
   void note_request_if_changed(const Command& command, const story::CallRow& proposal, Kind kind) {
-    std::optional<std::size_t> last;
+    const std::string key = command.request.value("key", "");
+    std::vector<std::size_t> with_keys;
+    std::optional<std::size_t> source;
     for (const std::size_t i : served_during(proposal)) {
       const calls::Request& request = sources_.call(i).request;
       if (says_the_same(request, command.request)) {
         return;
       }
-      last = request.idempotency_key.empty() ? last : i;
+      if (const std::string& own = request.idempotency_key; !own.empty()) {
+        with_keys.push_back(i);
+        source =
+            key.find(own) != std::string::npos || own.find(key) != std::string::npos ? i : source;
+      }
     }
-    if (last) {
-      made_.bases[*last] = std::clamp(kind, Kind::decision, Kind::change);
+    if (source || with_keys.size() == 1) {
+      Kind& known = made_.bases[source.value_or(with_keys.front())];
+      known = std::max(known, std::clamp(kind, Kind::decision, Kind::change));
     }
   }
 

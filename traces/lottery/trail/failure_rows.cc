@@ -26,7 +26,33 @@ std::set<std::size_t> applied_proposals(const std::vector<Entry>& entries) {
   return applied;
 }
 
+bool is_of(const Notes::Loss& loss, const calls::Call& call) {
+  constexpr story::Time_us kSameMoment_us = 100;
+  const story::Time_us after_us = call.request_transfer.sent_us - loss.at_us;
+  if (after_us < 0 || after_us > kSameMoment_us) {
+    return false;
+  }
+  if (call.protocol != calls::Protocol::http) {
+    return loss.operation.find('/') == std::string::npos;
+  }
+  return call.request.text.starts_with(loss.operation) &&
+         loss.request.find(call.request.idempotency_key) != std::string::npos;
+}
+
 }  // namespace
+
+std::vector<story::CallRow> calls_as_callers_saw_them(const story::Story& story,
+                                                      const Notes& notes) {
+  std::vector<story::CallRow> rows = story::call_rows(story);
+  for (const Notes::Loss& loss : notes.losses) {
+    for (std::size_t i = 0; i < rows.size() && !loss.is_of_request; ++i) {
+      if (is_of(loss, (*story.calls)[i]) && story.hosts[rows[i].caller].name == loss.host) {
+        rows[i].returned_us = story::kNever;
+      }
+    }
+  }
+  return rows;
+}
 
 std::vector<Row> failure_rows(const Sources& sources) {
   std::vector<Row> rows;
@@ -48,7 +74,7 @@ std::vector<Row> failure_rows(const Sources& sources) {
     };
     if (row.protocol == calls::Protocol::rpc && row.sent_us <= sources.until_us &&
         sources.story.hosts[row.caller].role == "app" && !applied.contains(i) &&
-        !sources.is_answered(row) && row.operation != "read session" &&
+        row.is_unanswered() && row.operation != "read session" &&
         std::ranges::any_of(sources.call(i).request.parameters, names_subject)) {
       rows.push_back(failure_row(row.sent_us, sources.caller_of(row), row.operation,
                                  "no answer of the ledger"));

@@ -8,6 +8,10 @@
 
 namespace trail {
 
+// As story::call_rows(), but without the answers that a fault has dropped within their callers.
+std::vector<story::CallRow> calls_as_callers_saw_them(const story::Story& story,
+                                                      const Notes& notes);
+
 std::vector<Row> failure_rows(const Sources& sources);
 
 }  // namespace trail

@@ -37,7 +37,7 @@ std::int64_t injected_status(const story::Story& story, const story::CallRow& ro
 std::string answer_of(const Sources& sources, std::size_t index) {
   const story::CallRow& row = sources.calls[index];
   const calls::Call& call = sources.call(index);
-  if (call.answer && sources.is_answered(row)) {
+  if (call.answer && !row.is_unanswered()) {
     return sources.phrases.answer_of(call.request, *call.answer);
   }
   if (const std::int64_t status = injected_status(sources.story, row); status != 0) {
@@ -51,22 +51,36 @@ std::string answer_of(const Sources& sources, std::size_t index) {
              : fmt::format("no answer; it arrives at {:.1f} s", traces::seconds(row.arrived_us));
 }
 
+bool is_about_payment(const Sources& sources, std::size_t index, const Notes::Reading& reading) {
+  const calls::Request& request = sources.call(index).request;
+  const std::string text = request.text + " " + request.idempotency_key;
+  return sources.subject.references().size() <= 1
+             ? is_about_subject(sources, index)
+             : text.find(reading.payment) != std::string::npos ||
+                   (!reading.object.empty() && text.find(reading.object) != std::string::npos);
+}
+
 // A step of a payment may take several calls, and its reading goes with the last: the one that has
-// just been answered, or else the last that was sent.
+// just been answered, or else the last that has no answer.
 std::optional<std::size_t> call_read_by(const Sources& sources, const Notes::Reading& reading) {
-  std::optional<std::size_t> last;
+  constexpr Time_us kJustBefore_us = 5000;
+  std::optional<std::size_t> answered;
+  std::optional<std::size_t> unanswered;
   for (std::size_t i = 0; i < sources.calls.size(); ++i) {
     const story::CallRow& row = sources.calls[i];
-    const bool has_just_ended =
-        !sources.is_answered(row) ||
-        (row.returned_us <= reading.at_us && row.returned_us + kAtOnce_us >= reading.at_us);
-    if (sources.story.hosts[row.caller].name == reading.host && sources.is_bank(row.callee) &&
-        row.sent_us < reading.at_us && has_just_ended && is_about_subject(sources, i) &&
-        !sources.call(i).request.text.starts_with("GET /v1/balance_transactions?ending")) {
-      last = i;
+    if (sources.caller_of(row) != reading.host || !sources.is_bank(row.callee) ||
+        row.sent_us >= reading.at_us || !is_about_payment(sources, i, reading) ||
+        sources.call(i).request.text.starts_with("GET /v1/balance_transactions?ending")) {
+      continue;
+    }
+    if (row.is_unanswered()) {
+      unanswered = i;
+    } else if (row.returned_us <= reading.at_us &&
+               row.returned_us + kJustBefore_us >= reading.at_us) {
+      answered = i;
     }
   }
-  return last;
+  return answered ? answered : unanswered;
 }
 
 std::map<std::size_t, std::string> readings_by_call(const Sources& sources) {
@@ -126,7 +140,7 @@ Kind kind_of(const Sources& sources, std::size_t index, bool has_failed) {
 Row row_of(const Sources& sources, std::size_t index, const std::string& reading) {
   const story::CallRow& row = sources.calls[index];
   const calls::Call& call = sources.call(index);
-  const bool is_answered = call.answer && sources.is_answered(row);
+  const bool is_answered = call.answer && !row.is_unanswered();
   const bool has_failed = !is_answered || row.has_failed;
   const bool is_event = sources.is_bank(row.caller);
   std::string what = (is_event ? "sends " : "") + sources.phrases.request_of(call);

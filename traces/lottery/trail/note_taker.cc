@@ -62,6 +62,7 @@ void NoteTaker::on_tracepoint(simnet::Time at, const std::string& host,
     notes_.readings.push_back({.at_us = traces::microseconds(at),
                                .host = host,
                                .payment = answered->payment.payment,
+                               .object = answered->payment.object,
                                .standing = name_of(answered->standing.is)});
   }
 }

@@ -1,7 +1,6 @@
 // What a run has decided within its processes, which no message or event of its story shows.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -19,6 +18,7 @@ struct Notes {
     story::Time_us at_us = 0;
     std::string host;
     std::string payment;   // such as "charge-p6.0-1"
+    std::string object;    // at the provider; may be empty
     std::string standing;  // such as "declined"
   };
   // A call that a fault has made fail within its caller, so the network does not show that.
@@ -42,14 +42,6 @@ struct Notes {
   // Coverage probes: those of workers and desks, and those that a command has hit in the rules.
   std::vector<Mark> probes;
   std::map<CommandPlace, std::set<std::string>> branches;
-
-  bool loses_answer_of(const std::string& caller, story::Time_us sent_us) const {
-    constexpr story::Time_us kSameMoment_us = 100;
-    return std::ranges::any_of(losses, [&](const Loss& it) {
-      return !it.is_of_request && it.host == caller && it.at_us <= sent_us &&
-             sent_us <= it.at_us + kSameMoment_us;
-    });
-  }
 };
 
 }  // namespace trail

@@ -203,7 +203,7 @@ std::string Phrases::request_of(const calls::Call& call) const {
   }
   text += request.idempotency_key.empty() ? "" : ", key " + request.idempotency_key;
   Json body = Json::parse(request.body, nullptr, false);
-  if (body.is_object() && body.contains("data")) {  // an event of the provider
+  if (body.is_object() && body.value("data", Json()).is_object()) {  // an event of the provider
     const Json object = body["data"].value("object", Json::object());
     return "the event " + body.value("type", "") + in_braces(members_of(object, is_shown_of_bank));
   }

@@ -16,7 +16,7 @@ struct Row {
     idle,      // a command that has changed nothing
     read,      // a look at the bank, or its event
     lease,     // the ledger hands out work
-    start,     // a user's command, or a fault, which the explanation lists again below
+    start,     // a user's command, or a fault that the explanation lists again below
     decision,  // any other command with news, the answer before it, a payment, or an act of staff
     failure,   // a call to the bank that has failed
     change,  // any other command that changes a record, the answer before it, or a call that moves

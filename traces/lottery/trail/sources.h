@@ -25,14 +25,11 @@ struct Sources {
   const std::vector<Entry>& entries;
   const Subject& subject;
   const Phrases& phrases;
-  const std::vector<story::CallRow>& calls;  // one for each of Story::calls
+  const std::vector<story::CallRow>& calls;  // one for each of Story::calls, as its caller saw it
 
   bool is_bank(story::HostIndex host) const { return trail::is_bank(story, host); }
   const std::string& caller_of(const story::CallRow& row) const {
     return story.hosts[row.caller].name;
-  }
-  bool is_answered(const story::CallRow& row) const {
-    return row.returned_us != story::kNever && !notes.loses_answer_of(caller_of(row), row.sent_us);
   }
   const calls::Call& call(std::size_t index) const { return (*story.calls)[index]; }
 };

@@ -79,7 +79,10 @@ std::vector<Row> event_rows(const Sources& sources) {
   }
   for (const story::Step& step : sources.violation.steps) {
     if (step.of == story::Step::Of::span && story.spans[step.index].family != "down") {
-      rows.push_back(row_of(words.line(step), story.spans[step.index].kind, Kind::start));
+      // Known causes are listed again below the timeline.
+      const Kind kind = story.causes ? Kind::start : Kind::change;
+      rows.emplace_back(row_of(words.line(step), story.spans[step.index].kind, kind)).is_change =
+          true;
     }
   }
   return rows;
@@ -88,6 +91,9 @@ std::vector<Row> event_rows(const Sources& sources) {
 // If the bank has charged a purchase once, and money has moved for it after it was confirmed, the
 // mistake is most likely not in the steps up to the confirmation.
 void demote_plain_charges(const Sources& sources, std::vector<Row>& rows) {
+  if (sources.subject.is_about_stock() || sources.subject.references().size() != 1) {
+    return;
+  }
   for (const story::PurchaseChange& change : sources.story.purchases) {
     if (change.state != "CONFIRMED" || !sources.subject.references().contains(change.purchase)) {
       continue;
@@ -159,7 +165,7 @@ std::optional<commands::Trail> trail_to(const story::Story& story, const Notes& 
   const std::vector<Entry> entries = entries_of(story, until_us);
   const Subject subject(story, violation, entries);
   const Phrases phrases(subject, entries.empty() ? 0 : entries[0].now_us - entries[0].at_us);
-  const std::vector<story::CallRow> calls = story::call_rows(story);
+  const std::vector<story::CallRow> calls = calls_as_callers_saw_them(story, notes);
   const Sources sources{.story = story,
                         .violation = violation,
                         .until_us = until_us,
