@@ -7,6 +7,9 @@
 namespace raft {
 namespace {
 
+// Each message but a snapshot's has this one.
+constexpr std::string_view kEmptyConfiguration = "v;l";
+
 void append_list(std::string& text, char tag, const std::vector<NodeId>& ids) {
   text.push_back(tag);
   for (std::size_t i = 0; i < ids.size(); ++i) {
@@ -50,6 +53,9 @@ bool Configuration::is_voter(NodeId id) const { return std::ranges::binary_searc
 bool Configuration::is_learner(NodeId id) const { return std::ranges::binary_search(learners, id); }
 
 std::string encode(const Configuration& configuration) {
+  if (configuration.voters.empty() && configuration.learners.empty()) {
+    return std::string(kEmptyConfiguration);
+  }
   std::string text;
   append_list(text, 'v', configuration.voters);
   text.push_back(';');
@@ -58,6 +64,9 @@ std::string encode(const Configuration& configuration) {
 }
 
 Configuration decode_configuration(std::string_view text) {
+  if (text == kEmptyConfiguration) {
+    return {};
+  }
   const std::size_t middle = text.find(';');
   if (middle == std::string_view::npos) {
     fail(text);
