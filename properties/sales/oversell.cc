@@ -3,10 +3,11 @@
 // even when the ledger's own rows are consistent.
 //
 // Oracle: the rows of SOLD and MINT after each entry that concerns them, the same accounts of the
-// reference, and all rows at the end. Blind: tickets that are issued without the accounts (S4 and
-// S5 count tickets).
+// reference, and all rows at the end. The accounts may be right although buyers have got more, so
+// the confirmed purchases of each draw are counted too. S2 does that for a `numbered` draw.
 #include <map>
 #include <string>
+#include <utility>
 
 #include "properties/evidence/property.h"
 
@@ -20,7 +21,14 @@ class Oversell final : public Property {
  private:
   void check(simnet::Time at, std::string_view where, std::string_view sold_id, const Account& sold,
              const Account& minted);
+  void count_tickets(simnet::Time at, const PurchaseRow& row, const Reference& reference);
 
+  struct Confirmed {
+    std::map<std::string, std::int64_t> counts;  // by purchase
+    std::int64_t sum = 0;
+  };
+
+  std::map<std::string, Confirmed> confirmed_;          // by draw
   std::map<std::string, Account, std::less<>> minted_;  // MINT rows: a draw mints once
 };
 
@@ -39,9 +47,28 @@ void Oversell::check(simnet::Time at, std::string_view where, std::string_view s
          sold.credits_pending, minted.debits_posted);
 }
 
+void Oversell::count_tickets(simnet::Time at, const PurchaseRow& row, const Reference& reference) {
+  const Draw* const draw = reference.state().draw(row.draw);
+  if (draw == nullptr || draw->game.kind == lottery::kNumbered) {
+    return;
+  }
+  Confirmed& confirmed = confirmed_[row.draw];
+  const std::int64_t count = row.state == "CONFIRMED" ? row.count : 0;
+  confirmed.sum += count - std::exchange(confirmed.counts[row.id], count);
+  if (count > 0) {
+    expect(confirmed.sum <= draw->capacity, at,
+           "{} has {} tickets, and with purchase {} its buyers have {}", row.draw, draw->capacity,
+           row.id, confirmed.sum);
+  }
+}
+
 void Oversell::on_event(simnet::Time at, const env::EventRef&, const Evidence& evidence) {
   if (evidence.reference.rewound()) {
     minted_.clear();
+    confirmed_.clear();
+  }
+  for (const PurchaseRow& row : evidence.purchases) {
+    count_tickets(at, row, evidence.reference);
   }
   for (const AccountRow& row : evidence.accounts) {
     if (account::kind(row.id) == "MINT") {

@@ -34,6 +34,16 @@ TEST(Oversell, SeesAHoldThatTheRulesRefuse) {
   stage.finish();
 }
 
+TEST(Oversell, SeesTicketsThatTheAccountsLack) {
+  Stage stage;
+  stage.buy();
+  EXPECT_FALSE(stage.violates("S1"));
+  stage.apply({lottery::Hold{"bob", "h2", "d", "s", 1, 3}}, 1'000'000, [](Stage& s, auto&) {
+    s.books.run("UPDATE purchases SET state='CONFIRMED', count=2 WHERE user='bob'");
+  });
+  EXPECT_TRUE(stage.violates("S1")) << stage.failures();
+}
+
 TEST(Oversell, SeesItInTheFinalBooks) {
   Stage stage;
   stage.buy();
