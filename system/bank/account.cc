@@ -37,6 +37,9 @@ Answer Account::post(const std::string& path, const Parameters& given, const std
       {"/v1/payment_intents/*/confirm", "payment_intent", &Account::confirm_intent},
       {"/v1/payment_intents/*/capture", "payment_intent", &Account::capture_intent},
       {"/v1/payment_intents/*/cancel", "payment_intent", &Account::cancel_intent},
+      {"/v1/charges", "", &Account::create_charge},
+      {"/v1/charges/*", "charge", &Account::update_charge},
+      {"/v1/charges/*/capture", "charge", &Account::capture_charge},
       {"/v1/setup_intents", "", &Account::create_setup},
       {"/v1/setup_intents/*", "setup_intent", &Account::update_setup},
       {"/v1/setup_intents/*/confirm", "setup_intent", &Account::confirm_setup},
@@ -63,12 +66,32 @@ Answer Account::post(const std::string& path, const Parameters& given, const std
           vault_.find(*id).is_null()) {
         return attach_method(new_method(*id), given);
       }
-      return (this->*route.handler)(id->empty() ? Json() : vault_.get(*id, route.kind), given);
+      Answer answer =
+          (this->*route.handler)(id->empty() ? Json() : vault_.get(*id, route.kind), given);
+      store_tolerated(given, answer);
+      return answer;
     }
   }
   const bool is_post = path.starts_with('/');
   throw Invalid("", "", "Unrecognized request URL (" + (is_post ? "POST: " + path : path) + ").",
                 404);
+}
+
+// None replaces a member that the bank has set, such as `status`.
+void Account::store_tolerated(const Parameters& given, Answer& answer) {
+  if (given.tolerated().empty() || answer.status != 200) {
+    return;
+  }
+  Json object = vault_.find(text_in(answer.body, "id"));
+  if (object.is_null()) {
+    return;
+  }
+  for (const std::string& name : given.tolerated()) {
+    if (const std::string member = name.substr(0, name.find('[')); !object.contains(member)) {
+      answer.body[member] = object[member] = given.tree(member);
+    }
+  }
+  vault_.save(object);
 }
 
 void Account::carry_out(const Task& task) {

@@ -1,8 +1,8 @@
 // A merchant's account at the bank: what each request, each step of a customer and the passing of
 // time do to its objects. It has no network; the caller opens a transaction around each call.
 // intents.cc has the requests about payment intents, charges.cc their attempts to pay, sessions.cc
-// the bank's own payment page, customers.cc, products.cc and setup_intents.cc those, and
-// afterwards.cc refunds, disputes, transfers and payouts.
+// the bank's own payment page, direct_charges.cc, customers.cc, products.cc and setup_intents.cc
+// those, and afterwards.cc refunds, disputes, transfers and payouts.
 //
 // Errors everywhere: Invalid before anything has changed; store::Error.
 #pragma once
@@ -67,6 +67,9 @@ class Account {
   Answer confirm_intent(Json intent, const Parameters& given);
   Answer capture_intent(Json intent, const Parameters& given);
   Answer cancel_intent(Json intent, const Parameters& given);
+  Answer create_charge(Json, const Parameters& given);
+  Answer update_charge(Json charge, const Parameters& given);
+  Answer capture_charge(Json charge, const Parameters& given);
   Answer create_setup(Json, const Parameters& given);
   Answer update_setup(Json setup, const Parameters& given);
   Answer confirm_setup(Json setup, const Parameters& given);
@@ -83,6 +86,8 @@ class Account {
   Answer save_product(Json product, const Parameters& given);
   Answer save_price(Json price, const Parameters& given);
 
+  void store_tolerated(const Parameters& given, Answer& answer);
+
   // Sets what creating, updating and confirming an intent have in common. `prefix`: of the
   // parameters.
   void describe_intent(Json& intent, const Parameters& given, const std::string& prefix = {});
@@ -92,6 +97,8 @@ class Account {
   Answer attempt(Json& intent, const Presence& presence);
   void check_method(const Json& intent);
   void ask_customer(Json& intent, const Presence& presence);
+  // The `return_url` of either kind of intent, with what the shop is told there.
+  std::string way_back(const std::string& return_url, const Json& intent, bool has_agreed) const;
   void take_money(Json& intent);
   Json new_charge(Json& intent);
   Json details_of_charge(const Json& intent);
@@ -144,7 +151,8 @@ class Account {
 // For Parameters::allow(): what describes an intent, also below `payment_intent_data`.
 inline const std::string kAboutIntent =
     "capture_method description metadata[*] receipt_email setup_future_usage statement_descriptor "
-    "statement_descriptor_suffix transfer_group " +
+    "statement_descriptor_suffix transfer_group application_fee_amount on_behalf_of "
+    "transfer_data[amount] transfer_data[destination] " +
     below("shipping", kShipping);
 inline constexpr const char* kMethodTypes =
     " payment_method_types[] allowed_payment_method_types[] ";

@@ -164,6 +164,12 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool
     vault_.choose_account(account_in(request));
     const std::string form = request.target.substr(std::min(query + 1, request.target.size()));
     Parameters given(request.body.empty() ? form : request.body + "&" + form);
+    if (api_key_of(request).starts_with("pk_")) {
+      check_publishable(request.method, path, given);
+    }
+    if (request.method == "POST" && options_.on_unknown_parameter) {
+      given.tolerate_unknown();
+    }
     if (request.method == "POST" || request.method == "DELETE") {
       std::string key = request.method == "POST" ? request.header(kKeyHeader) : "";
       path.insert(0, request.method == "POST" ? "" : "DELETE ");
@@ -193,7 +199,8 @@ env::awaitable<rpc::HttpResponse> ApiBank::handle(rpc::HttpRequest request, bool
 
 std::optional<Answer> ApiBank::refusal_of(const rpc::HttpRequest& request) {
   const std::string key = api_key_of(request);
-  if (!key.starts_with("sk_test_") && !key.starts_with("rk_test_")) {
+  if (!key.starts_with("sk_test_") && !key.starts_with("rk_test_") &&
+      !key.starts_with("pk_test_")) {
     return error_answer(401, "invalid_request_error", "",
                         "Expected the header Authorization: Bearer sk_test_ with any ending. Never "
                         "give this bank a live key.");
@@ -211,6 +218,36 @@ std::optional<Answer> ApiBank::refusal_of(const rpc::HttpRequest& request) {
     return answer_of(kTooManyRequests);
   }
   return std::nullopt;
+}
+
+// A browser has this key. It may make a payment method, and read or confirm an intent whose client
+// secret it knows.
+void ApiBank::check_publishable(const std::string& method, const std::string& path,
+                                const Parameters& given) {
+  if (method == "POST" && path == "/v1/payment_methods") {
+    return;
+  }
+  const std::string secret = given.text("client_secret");
+  const Json intent = vault_.find(secret.substr(0, secret.find("_secret_")));
+  const std::string own_path = "/v1/" + text_in(intent, "object") + "s/" + text_in(intent, "id");
+  const bool confirms = method == "POST" && path == own_path + "/confirm" &&
+                        text_in(intent, "confirmation_method") != "manual";
+  if (secret.empty() || secret != text_in(intent, "client_secret") ||
+      !(confirms || (method == "GET" && path == own_path))) {
+    throw Invalid("secret_key_required", "",
+                  "A publishable key can only create a payment method, and read or confirm an "
+                  "intent with its client_secret. Manual confirmation needs the secret key.",
+                  401);
+  }
+}
+
+void ApiBank::note_tolerated(const Parameters& given) {
+  constexpr std::size_t kMostNames = 100;
+  for (const std::string& name : given.tolerated()) {
+    if (tolerated_.size() < kMostNames && tolerated_.insert(name).second) {
+      options_.on_unknown_parameter(name);
+    }
+  }
 }
 
 env::awaitable<rpc::HttpResponse> ApiBank::post(std::string path, Parameters given, std::string key,
@@ -294,6 +331,7 @@ KeptAnswer ApiBank::execute(const std::string& path, const Parameters& given,
       vault_.keep(key, kept);
     }
   });
+  note_tolerated(given);
   return kept;
 }
 

@@ -50,6 +50,9 @@ struct BankOptions {
   std::function<void(const Comparison&)> on_comparison = {};
   // Called with the number of events that are yet to be delivered, when it changes.
   std::function<void(std::int64_t)> on_deliveries = {};
+  // Called once with the name of each parameter that is stored without an effect. Empty: a request
+  // with a parameter that the bank does not implement is refused.
+  std::function<void(const std::string& name)> on_unknown_parameter = {};
 };
 
 class ApiBank {
@@ -69,6 +72,9 @@ class ApiBank {
   env::awaitable<rpc::HttpResponse> post(std::string path, Parameters given, std::string key,
                                          bool is_heard);
   std::optional<Answer> refusal_of(const rpc::HttpRequest& request);
+  void check_publishable(const std::string& method, const std::string& path,
+                         const Parameters& given);
+  void note_tolerated(const Parameters& given);
   // Carries the request out, and keeps its answer under the key. `rows`: what it has moved.
   KeptAnswer execute(const std::string& path, const Parameters& given, const std::string& key,
                      std::string request, std::vector<JournalRow>& rows);
@@ -92,6 +98,7 @@ class ApiBank {
   std::int64_t undelivered_ = 0;  // events
   std::uint64_t requests_ = 0;
   std::set<std::string> under_way_;  // idempotency keys
+  std::set<std::string> tolerated_;  // names of parameters
   env::Instant shaky_until_{};       // see kAgain
   env::Instant second_ends_{};
   std::int64_t in_this_second_ = 0;  // requests

@@ -42,11 +42,14 @@ Answer Account::attempt(Json& intent, const Presence& presence) {
   const bool is_set_up =
       presence.is_away && !card.has("required") &&
       vault_.child_of(text_in(intent, "payment_method"), "token").contains("is_confirmed");
-  const bool must_confirm =
-      (card.wants_authentication() && !is_set_up) || asked == "any" || asked == "challenge";
-  const bool may_pay = card.decline() == nullptr;
-  const bool is_gone = must_confirm || (may_pay && luck_.strikes(kCustomerGone));
-  const bool is_late = !is_gone && may_pay && luck_.strikes(kCustomerLate);
+  const bool has_confirmed = intent.at("confirmation_method") == "manual" &&
+                             text_in(vault_.child_of(text_in(intent, "id"), "consent"),
+                                     "payment_method") == text_in(intent, "payment_method");
+  const bool must_confirm = !has_confirmed && ((card.wants_authentication() && !is_set_up) ||
+                                               asked == "any" || asked == "challenge");
+  const bool may_be_asked = card.decline() == nullptr && !has_confirmed;
+  const bool is_gone = must_confirm || (may_be_asked && luck_.strikes(kCustomerGone));
+  const bool is_late = !is_gone && may_be_asked && luck_.strikes(kCustomerLate);
   intent["last_payment_error"] = nullptr;
   if (!is_gone && !is_late) {
     take_money(intent);
@@ -87,15 +90,38 @@ std::string Account::authenticate(const std::string& intent_id, bool agrees) {
   }
   const Json& action = intent.at("next_action");
   const std::string back = text_in(action.at(text_in(action, "type")), "return_url");
-  agrees ? take_money(intent)
-         : fail(intent, {"", "payment_intent_authentication_failure", "generic_decline",
-                         "The customer has not confirmed."});
+  if (!agrees) {
+    fail(intent, {"", "payment_intent_authentication_failure", "generic_decline",
+                  "The customer has not confirmed."});
+  } else if (intent.at("confirmation_method") == "manual") {  // the shop must confirm again
+    vault_.add("consent", "consent", {{"payment_method", intent.at("payment_method")}}, intent_id);
+    intent["next_action"] = nullptr;
+    intent["status"] = "requires_confirmation";
+    vault_.save(intent);
+  } else {
+    take_money(intent);
+  }
   if (const Json session = session_of(intent); !session.is_null()) {
     return pay_at(text_in(session, "id"), "");
   }
-  return back.empty()
-             ? "/confirm/" + intent_id
-             : back + (back.find('?') == back.npos ? "?" : "&") + "payment_intent=" + intent_id;
+  return way_back(back, intent, agrees);
+}
+
+std::string Account::way_back(const std::string& return_url, const Json& intent,
+                              bool has_agreed) const {
+  const std::string id = text_in(intent, "id");
+  if (return_url.empty()) {
+    return "/confirm/" + id;
+  }
+  const std::string kind = text_in(intent, "object");
+  std::string url =
+      return_url + (return_url.find('?') == std::string::npos ? "?" : "&") + kind + "=" + id;
+  if (!options_.has_brief_answers) {
+    const bool has_failed = !has_agreed || intent.at("status") == "requires_payment_method";
+    url += "&" + kind + "_client_secret=" + text_in(intent, "client_secret") +
+           "&redirect_status=" + (has_failed ? "failed" : "succeeded");
+  }
+  return url;
 }
 
 void Account::take_money(Json& intent) {

@@ -29,7 +29,7 @@ Json Account::customer_in(const Parameters& given) {
 
 Answer Account::save_customer(Json customer, const Parameters& given) {
   const bool is_new = customer.is_null();
-  given.allow("description email metadata[*] name phone preferred_locales[] " +
+  given.allow("description email metadata[*] name phone preferred_locales[] source " +
               below("address", kAddress) + below("shipping", kShipping) + kDefaultMethod +
               (is_new ? " payment_method" : ""));
   if (const std::string email = given.text("email");
@@ -40,6 +40,10 @@ Answer Account::save_customer(Json customer, const Parameters& given) {
   if (const Decline* const why = TestCard(vault_, first).decline(); why && !why->can_be_attached) {
     return declined(*why);
   }
+  if (given.has("source") && !is_test_name(given.text("source"))) {
+    throw Invalid("resource_missing", "source",
+                  "No such token: '" + given.text("source") + "'. Try tok_visa.");
+  }
   if (is_new) {
     customer = vault_.add("cus", "customer",
                           {{"balance", 0},
@@ -49,6 +53,9 @@ Answer Account::save_customer(Json customer, const Parameters& given) {
   }
   given.copy_into(customer,
                   "address description email metadata name phone preferred_locales shipping");
+  if (given.has("source")) {
+    customer["default_source"] = given.text("source");
+  }
   Json method;
   if (!first.empty()) {
     method = is_test_name(first) && vault_.find(first).is_null()

@@ -55,6 +55,15 @@ void Account::describe_intent(Json& intent, const Parameters& given, const std::
                   "description metadata payment_method_options receipt_email setup_future_usage "
                   "shipping statement_descriptor statement_descriptor_suffix transfer_group",
                   prefix);
+  // A platform's shares are recorded, but no balance follows them.
+  if (given.has(name("application_fee_amount"))) {
+    intent["application_fee_amount"] = given.integer(name("application_fee_amount"));
+  }
+  for (const char* const member : {"on_behalf_of", "transfer_data"}) {
+    if (const Json value = given.tree(name(member)); !value.is_null()) {
+      intent[member] = value;
+    }
+  }
   const std::string capture =
       given.choice(name("capture_method"), "automatic automatic_async manual");
   intent["capture_method"] =
@@ -98,7 +107,9 @@ Answer Account::create_intent(Json /*none*/, const Parameters& given) {
   const std::int64_t amount = given.integer("amount");
   const std::string currency = given.currency("currency");
   Json members{{"amount", chargeable(amount, currency, "amount")}, {"currency", currency}};
-  given.choice("confirmation_method", "automatic");
+  if (given.choice("confirmation_method", "automatic manual") == "manual") {
+    members["confirmation_method"] = "manual";
+  }
   if (given.has("automatic_payment_methods[enabled]")) {
     const bool never =
         given.choice("automatic_payment_methods[allow_redirects]", "always never") == "never";
@@ -145,8 +156,8 @@ Answer Account::update_intent(Json intent, const Parameters& given) {
 }
 
 Answer Account::confirm_intent(Json intent, const Parameters& given) {
-  given.allow("capture_method receipt_email setup_future_usage " + below("shipping", kShipping) +
-              kOfMethod + kOfAttempt);
+  given.allow("capture_method client_secret receipt_email setup_future_usage " +
+              below("shipping", kShipping) + kOfMethod + kOfAttempt);
   Json described = intent;
   describe_intent(described, given);
   if (!session_of(intent).is_null()) {
@@ -171,7 +182,7 @@ Answer Account::confirm(Json& intent, const Parameters& given) {
 
 Answer Account::capture_intent(Json intent, const Parameters& given) {
   given.allow(
-      "amount_to_capture final_capture metadata[*] statement_descriptor "
+      "amount_to_capture application_fee_amount final_capture metadata[*] statement_descriptor "
       "statement_descriptor_suffix");
   given.choice("final_capture", "true True");
   if (intent.at("status") != "requires_capture") {

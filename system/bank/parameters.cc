@@ -5,6 +5,7 @@
 
 #include <utility>
 #include "system/bank/currencies.h"
+#include "system/bank/unknown_parameters.h"
 
 namespace bank {
 namespace {
@@ -97,6 +98,12 @@ void Parameters::allow(std::string_view names) const {
       return fits_pattern(name, pattern, is_empty);
     };
     if (std::ranges::any_of(known, fits)) {
+      continue;
+    }
+    constexpr std::size_t kLongestName = 200;
+    if (tolerates_unknown_ && name.size() <= kLongestName && !moves_money(name, value) &&
+        !is_misspelt(name, known)) {
+      tolerated_.insert(name);
       continue;
     }
     const auto first_of = [](const std::string& each) { return each.substr(0, each.find('[')); };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -50,6 +51,9 @@ class Parameters {
   // `names`: with spaces between them, such as "amount items[][price] metadata[*]". [] stands for
   // any index, and [*] for all that lies below. `expand` is always allowed.
   void allow(std::string_view names) const;
+  // From now on allow() passes other names too, if they are harmless (unknown_parameters.h).
+  void tolerate_unknown() { tolerates_unknown_ = true; }
+  const std::set<std::string>& tolerated() const { return tolerated_; }
   bool has(std::string_view name) const { return fields_.contains(name); }
   std::string text(std::string_view name) const { return rpc::field(fields_, name); }
   std::string required(std::string_view name) const;
@@ -77,6 +81,8 @@ class Parameters {
 
   rpc::Fields fields_;
   std::vector<std::string> expansions_;
+  bool tolerates_unknown_ = false;
+  mutable std::set<std::string> tolerated_;
 };
 
 }  // namespace bank

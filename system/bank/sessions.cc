@@ -15,7 +15,7 @@ constexpr std::int64_t kShortestLife_s = 1790;  // half an hour, less the time o
 Answer Account::create_session(Json /*none*/, const Parameters& given) {
   static const std::string kKnown =
       "cancel_url client_reference_id customer customer_email expires_at locale metadata[*] mode "
-      "submit_type success_url" +
+      "return_url submit_type success_url ui_mode" +
       std::string(kMethodTypes) + below("payment_intent_data", kAboutIntent) +
       below("line_items[]",
             "price quantity " +
@@ -41,7 +41,12 @@ Answer Account::create_session(Json /*none*/, const Parameters& given) {
     amount =
         std::min<std::int64_t>(INT32_MAX, amount + item.at("amount_total").get<std::int64_t>());
   }
-  given.required("success_url");
+  // A form within the shop's own page has one address for the way back.
+  const std::string ui_mode = given.text("ui_mode");
+  const bool is_embedded = !ui_mode.empty() && !ui_mode.starts_with("hosted");
+  if (!is_embedded) {
+    given.required("success_url");
+  }
   given.choice("submit_type", "auto book donate pay");
   Json for_intent{{"line_items", items}, {"name", items.front().at("description")}};
   describe_intent(for_intent, given, "payment_intent_data");
@@ -63,6 +68,11 @@ Answer Account::create_session(Json /*none*/, const Parameters& given) {
   given.copy_into(members, "client_reference_id customer_email locale metadata submit_type");
   Json session = vault_.add("cs_test", "checkout.session", members);
   session["url"] = options_.pages + "/pay/" + text_in(session, "id");
+  if (is_embedded) {
+    given.copy_into(session, "ui_mode");
+    session["client_secret"] = text_in(session, "id") + "_secret_test";
+    session["return_url"] = given.url("return_url");
+  }
   vault_.save(session);
   vault_.add("wish", "wish", for_intent, text_in(session, "id"));
   plan("expire", session, life_s * 1'000'000);
@@ -112,11 +122,12 @@ std::string Account::pay_at(const std::string& session_id, const std::string& me
     }
     session = vault_.get(session_id, "checkout.session");
   }
-  if (session.at("status") != "complete") {
+  std::string url =
+      text_in(session, session.contains("client_secret") ? "return_url" : "success_url");
+  if (session.at("status") != "complete" || url.empty()) {
     return "/pay/" + session_id;
   }
   constexpr std::string_view kPlaceholder = "{CHECKOUT_SESSION_ID}";
-  std::string url = text_in(session, "success_url");
   const std::size_t place = url.find(kPlaceholder);
   return place == url.npos ? url : url.replace(place, kPlaceholder.size(), session_id);
 }

@@ -65,7 +65,7 @@ Answer Account::update_setup(Json setup, const Parameters& given) {
 }
 
 Answer Account::confirm_setup(Json setup, const Parameters& given) {
-  given.allow(kOfMethod + kOfSetupAttempt);
+  given.allow("client_secret" + kOfMethod + kOfSetupAttempt);
   if (!is_open_setup(setup)) {
     return unexpected_state(setup, "confirmed");
   }
@@ -155,10 +155,7 @@ std::string Account::authenticate_setup(Json setup, bool agrees) {
                        .decline_code = "generic_decline",
                        .message = "The customer has not confirmed."});
   }
-  if (back.empty()) {
-    return "/confirm/" + id;
-  }
-  return back + (back.find('?') == std::string::npos ? "?" : "&") + "setup_intent=" + id;
+  return way_back(back, setup, agrees);
 }
 
 }  // namespace bank

@@ -111,8 +111,17 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
     input::say("{}\n", line);
     std::fflush(stdout);
   };
-  if (!choice.comparisons_file.empty()) {
-    const auto file = std::make_shared<std::ofstream>(choice.comparisons_file, std::ios::app);
+  const auto file = choice.comparisons_file.empty()
+                        ? nullptr
+                        : std::make_shared<std::ofstream>(choice.comparisons_file, std::ios::app);
+  options.on_unknown_parameter = [file](const std::string& name) {
+    input::say("The parameter {} is accepted, but has no effect here.\n", input::harmless(name));
+    std::fflush(stdout);
+    if (file) {
+      *file << rpc::text_of(Json{{"unknown_parameter", name}}) << '\n' << std::flush;
+    }
+  };
+  if (file) {
     options.on_comparison = [file](const Comparison& it) {
       const Json line{{"kind", it.kind},         {"is_named", it.is_named},
                       {"metadata", it.metadata}, {"differing", it.differing},
@@ -199,7 +208,8 @@ void add_command(CLI::App& program, SeededChoice random, std::function<int()>& a
       ->delimiter(',');
   // So that the traces of release 0.3.0 replay.
   bank->add_flag("--brief-answers", choice->has_brief_answers)->group("");
-  // For the blind spots of a simulation: a line of JSON for each bank::Comparison.
+  // For the blind spots of a simulation: a line of JSON for each bank::Comparison, and for each
+  // parameter without an effect.
   bank->add_option("--comparisons", choice->comparisons_file)->group("");
   // ... and one whenever the number of undelivered events changes.
   bank->add_flag("--report-deliveries", choice->reports_deliveries)->group("");
