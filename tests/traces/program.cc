@@ -23,12 +23,13 @@ std::string content_of(const std::string& path) {
   return text.str();
 }
 
-// A progress line begins with a percentage of three columns: " 67 %  25916 events  ETA 5 s".
+// A progress line begins with a percentage or a time: " 67 %  25916 events  ETA 5 s", or
+// " 12 s  starting db".
 std::string without_progress(const std::string& text) {
   std::string rest;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
-    if (line.find(" %  ") != 3) {
+    if (line.find(" %  ") != 3 && line.find(" s  ") != 3) {
       rest += lines.eof() ? line : line + "\n";
     }
   }

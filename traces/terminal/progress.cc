@@ -15,7 +15,7 @@ std::string progress_text(std::uint64_t done, std::uint64_t total, const std::st
     return " 99 %  " + detail + "  finishing";
   }
   if (total == 0) {
-    return "  0 %  " + detail;
+    return fmt::format("{:3.0f} s  {}", elapsed_s, detail);
   }
   const double share = static_cast<double>(done) / static_cast<double>(total);
   const std::string eta =

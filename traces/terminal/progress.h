@@ -10,6 +10,7 @@ namespace terminal {
 
 // The text of the line. Work that is shown has not ended, so it never says 100 %: when `total` is
 // used up, such as the time in which runs are started, it says "finishing" in place of an ETA.
+// Without a `total` it begins with the time so far.
 std::string progress_text(std::uint64_t done, std::uint64_t total, const std::string& detail,
                           double elapsed_s);
 

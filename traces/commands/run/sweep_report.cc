@@ -99,6 +99,17 @@ const char* verdict_of_sweep(const Swept& swept, int code) {
                                 : "HOLDS";
 }
 
+std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
+  if (swept.seeds >= end.seeds_asked) {
+    return std::to_string(swept.seeds);
+  }
+  if (swept.seeds == 0 && !swept.findings.empty()) {
+    return "none, because an earlier run has failed; done";
+  }
+  return fmt::format("{} of {}{}", swept.seeds, end.seeds_asked,
+                     terminal::interrupted() ? ", interrupted," : "");
+}
+
 }  // namespace
 
 void report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
@@ -131,10 +142,6 @@ void report_sweep(const runs::System& system, const runs::System& seeds, const R
     traces::say("{}", traces::indented(json));
     return;
   }
-  const std::string of_all = swept.seeds < end.seeds_asked
-                                 ? fmt::format(" of {}{}", end.seeds_asked,
-                                               terminal::interrupted() ? ", interrupted," : "")
-                                 : "";
   if (end.code == kQuotaMissed) {
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
   }
@@ -146,8 +153,8 @@ void report_sweep(const runs::System& system, const runs::System& seeds, const R
     traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
                 count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
-  traces::say("Seeds          {}{} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n{}",
-              swept.seeds, of_all, end.took_s, swept.events, swept.faults,
+  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n{}",
+              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults,
               rows_of(evidence, swept.findings.empty()), verdict_of_sweep(swept, end.code),
               rows_of(evidence.blind_spots));
 }

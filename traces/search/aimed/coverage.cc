@@ -24,15 +24,6 @@ std::string words_of(const Coverage& coverage) {
                            coverage.tried);
 }
 
-Progress progress_of(const Coverage& coverage, std::uint64_t most_runs) {
-  const auto share = [](const Progress& it) {
-    return it.total == 0 ? 0 : static_cast<double>(it.done) / static_cast<double>(it.total);
-  };
-  return std::ranges::max(
-      Progress{.done = coverage.tried - coverage.shared, .total = coverage.aims},
-      Progress{.done = coverage.runs, .total = most_runs}, {}, share);
-}
-
 std::string rows_of(const Coverage& coverage, bool names_left) {
   constexpr std::size_t kNamed = 3;
   constexpr std::size_t kLongest_bytes = 160;

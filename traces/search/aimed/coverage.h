@@ -28,13 +28,6 @@ struct Coverage {
 
 // "41 sites, 312 of 330 aimed faults tried"
 std::string words_of(const Coverage& coverage);
-// A search ends when all aims are tried alone, or after `most_runs`. This counts whichever is
-// nearer.
-struct Progress {
-  std::uint64_t done = 0;
-  std::uint64_t total = 0;
-};
-Progress progress_of(const Coverage& coverage, std::uint64_t most_runs);
 // The rows of a summary. `names_left`: with the first few aims that were not tried.
 std::string rows_of(const Coverage& coverage, bool names_left);
 // Without the blind spots.

@@ -27,8 +27,10 @@ AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs
   };
   const auto show_progress = [&] {
     if (const aim::Coverage so_far = rounds.counts(); so_far.aims > 0) {
-      const aim::Progress progress = progress_of(so_far, most_runs);
-      line.show(progress.done, progress.total, words_of(so_far));
+      // The first failure ends it, so there is no share that is done.
+      const std::string limit =
+          most_runs == UINT64_MAX ? "" : fmt::format(" of at most {}", most_runs);
+      line.show(0, 0, fmt::format("{}{} aimed runs; {}", so_far.runs, limit, words_of(so_far)));
     }
     return true;
   };
