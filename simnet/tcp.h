@@ -339,6 +339,8 @@ class TcpStack {
                      asio::ip::tcp::endpoint remote);
   std::uint16_t ephemeral_port();
   bool port_taken(std::uint16_t port) const { return listeners_.contains(port); }
+  // The ports at which other hosts can connect, in ascending order.
+  std::vector<std::uint16_t> open_ports() const;
   // Null when the port is taken.
   std::shared_ptr<TcpListener> listen(asio::ip::tcp::endpoint local, std::size_t backlog);
   // For a simulated kernel, which decides who may share a port. A connection goes to one of the

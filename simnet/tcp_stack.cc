@@ -43,6 +43,16 @@ TcpEndPtr TcpStack::make_end(std::uint32_t peer_host, asio::ip::tcp::endpoint lo
   return end;
 }
 
+std::vector<std::uint16_t> TcpStack::open_ports() const {
+  std::vector<std::uint16_t> ports;
+  for (const auto& [port, listener] : listeners_) {
+    if (!listener->local().address().is_loopback()) {
+      ports.push_back(port);
+    }
+  }
+  return ports;
+}
+
 std::shared_ptr<TcpListener> TcpStack::listen(asio::ip::tcp::endpoint local, std::size_t backlog) {
   return listeners_.contains(local.port()) ? nullptr : listen_beside(std::move(local), backlog);
 }

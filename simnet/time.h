@@ -18,4 +18,6 @@ struct VirtualClock {
 };
 using Time = VirtualClock::time_point;
 
+inline constexpr std::chrono::seconds kUsualDate(1'767'225'600);  // 2026-01-01T00:00:00Z
+
 }  // namespace simnet

@@ -92,6 +92,9 @@ class World {
   Time now() const { return now_; }
   Network& network() { return network_; }
   Names& names() { return names_; }
+  // What the wall clocks of guests show at the time 0, since 1970. Set it before a guest starts.
+  std::chrono::seconds date() const { return date_; }
+  void set_date(std::chrono::seconds date) { date_ = date; }
   Tape& tape() { return tape_; }
   const Tape& tape() const { return tape_; }
   const Digest& digest() const { return digest_; }
@@ -186,6 +189,7 @@ class World {
   void run_now(Task& task);
 
   const std::uint64_t seed_;
+  std::chrono::seconds date_ = kUsualDate;
   const StreamKey root_;
   Time now_{};
   Tape tape_;

@@ -152,6 +152,9 @@ struct Program {
   // True makes system calls faster. Only drawproof's own code may then run in the simulator's
   // process, because RDTSC and CPUID stay forbidden there between the turns of the guest.
   bool is_simulator_alone = false;
+  std::string more_hosts = {};  // lines for /etc/hosts
+  // Ports of 127.0.0.1 that lead to a port of another host, as those that Docker publishes.
+  std::map<std::uint16_t, boost::asio::ip::tcp::endpoint> forwarded_ports = {};
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

@@ -5,9 +5,11 @@
 
 #include <chrono>
 
+#include "simnet/time.h"
+
 namespace guests {
 
-inline constexpr std::chrono::seconds kWallEpoch(1'767'225'600);  // 2026-01-01T00:00:00Z
+inline constexpr std::chrono::seconds kWallEpoch = simnet::kUsualDate;
 
 inline std::chrono::nanoseconds duration_of(const timespec& time) {
   return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);

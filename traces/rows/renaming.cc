@@ -21,10 +21,10 @@ bool is_token(std::string_view word) {
   const auto count = [&](int (*is_of_kind)(int)) {
     return std::ranges::count_if(word, [&](unsigned char c) { return is_of_kind(c) != 0; });
   };
-  if (std::ranges::all_of(word, is_digit)) {  // in seconds, ms, us or ns, from 2023 to 2030
+  if (std::ranges::all_of(word, is_digit)) {  // in seconds, ms, us or ns, from 2023 to 2036
     return word.size() >= kShortestTimestamp && word.size() % 3 == 1 &&
-           word.size() < 2 * kShortestTimestamp &&
-           (word.starts_with("17") || word.starts_with("18"));
+           word.size() < 2 * kShortestTimestamp && word.substr(0, 2) >= "17" &&
+           word.substr(0, 2) <= "20";
   }
   return word.size() >= kShortestToken &&
          (count(::isdigit) > 1 || (count(::islower) > 0 && count(::isupper) > kCapitalsOfName));

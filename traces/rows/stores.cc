@@ -5,7 +5,6 @@
 #include <ranges>
 #include <tuple>
 
-#include "simnet/guests/times.h"
 #include "traces/calls/bytes.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/sqlite.h"
@@ -173,7 +172,7 @@ std::vector<Store> find_stores(simnet::World& world, const std::vector<Call>& ca
 std::unique_ptr<Database> open(simnet::World& world, const Store& store,
                                const std::vector<std::string>& passwords) {
   simnet::Host& server = world.host(store.host);
-  set_sqlite_time(guests::kWallEpoch + world.now().time_since_epoch() +
+  set_sqlite_time(world.date() + world.now().time_since_epoch() +
                   server.clock().wall_offset(world.now()));
   if (!store.is_server()) {
     return open_sqlite(*server.used_disk(), store.database);

@@ -52,9 +52,9 @@ Duration Machine::read(clockid_t clock) const {
   const Time time = present();
   const bool is_wall =
       clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-  return is_wall
-             ? kWallEpoch + wall_skew_ + time.time_since_epoch() + host_.clock().wall_offset(time)
-             : uptime_ + host_.clock().steady(time);
+  return is_wall ? host_.world().date() + wall_skew_ + time.time_since_epoch() +
+                       host_.clock().wall_offset(time)
+                 : uptime_ + host_.clock().steady(time);
 }
 
 bool Machine::is_wall_frozen() const {

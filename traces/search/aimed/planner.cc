@@ -34,12 +34,13 @@ Site without_serving(Site site) {
   return site;
 }
 
-// What a delay brings about depends on what other clients do meanwhile, and so on the seed.
-bool is_worth_further_seeds(const Aim& aim) {
+// What a delay brings about depends on what other clients do meanwhile, and so on the seed. A retry
+// may repair what a failed request has left half done, so a seed without retries gets those too.
+bool is_worth_further_seed(const Aim& aim, bool has_no_retries) {
   const faults::Fault& fault = aim.faults.front();
   const bool delays = fault.effect == faults::CallEffect::hold ||
                       fault.kind == faults::Kind::partition || fault.kind == faults::Kind::pause;
-  return delays && aim.rank <= kLastRankOfFurtherSeeds;
+  return (delays || (has_no_retries && !repeats(fault))) && aim.rank <= kLastRankOfFurtherSeeds;
 }
 
 // Few races fit into one run, and much of what a fault does to a whole machine is the same at every
@@ -339,7 +340,9 @@ void Planner::learn_of_sites(const Run& run, const Seen& seen) {
           depth * kRankOfALevel);
     } else if (!has_faults) {
       std::vector<Aim> again = aims_at(site, targets);
-      std::erase_if(again, std::not_fn(is_worth_further_seeds));
+      const bool has_no_retries = targets.has_seed_without_retries && paths_[run.path].seed == 1;
+      std::erase_if(again,
+                    [&](const Aim& it) { return !is_worth_further_seed(it, has_no_retries); });
       add(own_share_of(std::move(again)), run.path, static_cast<int>(paths_[run.path].seed));
     }
   }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "simnet/guests/times.h"
 #include "traces/calls/leases.h"
 
 namespace aim {
@@ -72,7 +71,7 @@ std::optional<SeenLease> find_lease(RunCalls& run) {
       continue;
     }
     const std::int64_t now_ms =
-        std::chrono::milliseconds(guests::kWallEpoch).count() + (at_us / 1000);
+        std::chrono::milliseconds(run.targets().date).count() + (at_us / 1000);
     if (const std::optional<std::int64_t> lease_ms = lease_ms_of(run.call_of(it), now_ms)) {
       const std::int64_t lasts_ms = *lease_ms + polling_period_ms(run, it) + kBeyondLease_ms;
       if (lasts_ms <= run.targets().longest_hold.count() &&

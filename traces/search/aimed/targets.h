@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "faults/fault.h"
+#include "simnet/time.h"
 #include "traces/search/aimed/seen.h"
 
 namespace aim {
@@ -71,6 +72,9 @@ struct Targets {
   bool may_repeat = true;
   bool may_repeat_posts = false;                 // those of clients that have no idempotency key
   std::vector<std::string> never_repeated = {};  // patterns of operations, as for fnmatch(3)
+  // In the second seed its clients give up after a failed request, and in the others they repeat.
+  bool has_seed_without_retries = false;
+  std::chrono::seconds date = simnet::kUsualDate;  // as World::date()
 
   // A provider sends its events on its own.
   bool has_serving_at(std::size_t caller) const {

@@ -4,7 +4,6 @@
 #include <map>
 
 #include "simnet/digest.h"
-#include "simnet/guests/times.h"
 #include "traces/calls/changes.h"
 #include "traces/calls/leases.h"
 #include "traces/search/orders/background.h"
@@ -43,9 +42,8 @@ std::string behaviour_of(const calls::Call& call) {
 }
 
 void add_lease(const calls::Call& call, std::string operation, calls::Footprint data,
-               std::vector<Lease>& leases) {
-  const std::int64_t now_ms = std::chrono::milliseconds(guests::kWallEpoch).count() +
-                              (call.request_transfer.sent_us / 1000);
+               std::chrono::milliseconds date, std::vector<Lease>& leases) {
+  const std::int64_t now_ms = date.count() + (call.request_transfer.sent_us / 1000);
   if (const std::optional<std::int64_t> lasts_ms = lease_ms_of(call, now_ms)) {
     if (data.empty()) {  // it is queued until EXEC
       for (const std::string& key : call.request.writes) {
@@ -104,7 +102,8 @@ std::vector<SeenRequest> candidates_in(const Requests& requests, simnet::World& 
       }
       if (!requests.is_arrival(request, index)) {
         add_touches(it.footprint, footprints.of(index));
-        add_lease(calls[index], watch.operation_of(index), footprints.of(index), it.leases);
+        add_lease(calls[index], watch.operation_of(index), footprints.of(index), world.date(),
+                  it.leases);
         change = std::max(change, change_by(calls[index], footprints.statements_of(index)));
       }
     }

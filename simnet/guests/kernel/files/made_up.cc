@@ -36,7 +36,8 @@ void add_devices(FileMakers& files) {
 
 MadeUpFile known_hosts(Kernel& kernel) {
   const std::string own = kernel.machine.host().address().to_string() + " " + kernel.hostname();
-  return made_up_text("127.0.0.1 localhost\n" + (kernel.program->container ? own + "\n" : ""));
+  return made_up_text("127.0.0.1 localhost\n" + (kernel.program->container ? own + "\n" : "") +
+                      kernel.program->more_hosts);
 }
 
 const FileMakers& files_of_machine() {

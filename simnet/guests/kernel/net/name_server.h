@@ -1,5 +1,5 @@
-// The world's names (simnet/names.h) as a server of DNS (RFC 1035) at 127.0.0.53, so that every
-// resolver finds them: the C library's, and those that programs bring along.
+// The world's names (simnet/names.h) as a server of DNS (RFC 1035) at 127.0.0.53, and at Docker's
+// 127.0.0.11. So every resolver finds them: the C library's, and those that programs bring along.
 #pragma once
 
 #include "simnet/guests/kernel/kernel.h"

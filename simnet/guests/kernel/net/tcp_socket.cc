@@ -3,6 +3,7 @@
 
 #include "simnet/guests/kernel/memory/counter_ban.h"
 #include "simnet/guests/kernel/net/internet_socket.h"
+#include "simnet/guests/kernel/net/redialer.h"
 #include "simnet/guests/kernel/net/tunnel_end.h"
 #include "simnet/world.h"
 
@@ -47,6 +48,9 @@ class TcpSocket final : public InternetSocket {
              : !earlier_callers_.empty() || (listener_ && listener_->ready()) ? POLLIN
                                                                               : 0;
     }
+    if (redialer_ && redialer_->is_look_due()) {
+      return tunnel_->has_unread() ? POLLIN : 0;
+    }
     const bool ended = end_->ended() || reading_shut_;
     const bool has_room = end_->writable();
     const bool has_bytes =
@@ -68,6 +72,9 @@ class TcpSocket final : public InternetSocket {
   // read that nothing is left, as epoll(7) allows.
   long read(Transfer& into) override {
     require(end_ != nullptr, ENOTCONN);
+    if (is_redialing()) {
+      return -EAGAIN;
+    }
     if (!local_answer_.empty()) {
       const std::size_t count = local_answer_.copy(into.bytes.data(), into.bytes.size());
       local_answer_.erase(0, (into.flags & MSG_PEEK) != 0 ? 0 : count);
@@ -98,7 +105,7 @@ class TcpSocket final : public InternetSocket {
     if (!end_) {
       return -EPIPE;
     }
-    if (!end_->writable() && !from.bytes.empty()) {
+    if ((is_redialing() || !end_->writable()) && !from.bytes.empty()) {
       waits_for_room_ = true;
       return -EAGAIN;
     }
@@ -106,6 +113,10 @@ class TcpSocket final : public InternetSocket {
                                 std::min(from.bytes.size(), simnet::kWrite_bytes));
     if (tunnel_ && !end_->failed() && !writing_shut_) {
       tunnel_->write(*end_, part);
+      if (redialer_) {
+        redialer_->note_traffic();
+        redialer_->look();
+      }
       if (tunnel_->has_unread()) {
         announce(POLLIN);
       }
@@ -124,7 +135,7 @@ class TcpSocket final : public InternetSocket {
   }
 
   std::size_t available() override {
-    if (!end_) {
+    if (!end_ || is_redialing()) {
       return 0;
     }
     return tunnel_ ? tunnel_->receive(*end_) : local_answer_.size() + end_->available();
@@ -137,7 +148,7 @@ class TcpSocket final : public InternetSocket {
     }
     require(!end_ && !listens_, EISCONN);
     kernel_.note_network_use();
-    Place to = target_in(address);
+    Place to = forwarded(target_in(address));
     const simnet::HostId target = host_at(host(), endpoint<tcp>(to).address());
     if (target == 0) {
       kernel_.note_unknown_host(endpoint<tcp>(to).address().to_string());
@@ -180,6 +191,10 @@ class TcpSocket final : public InternetSocket {
   }
 
   void shut_down(bool reading, bool writing) override {
+    if (redialer_) {
+      redialer_->look();
+      tunnel_->guest_ends();
+    }
     if (listens_) {
       listens_ = !reading;
       listener_ = reading ? nullptr : listener_;
@@ -228,8 +243,26 @@ class TcpSocket final : public InternetSocket {
     return kernel_.program->rewrite_opening(host(), *end_, bytes);
   }
 
+  Place forwarded(Place to) const {
+    const auto found = kernel_.program->forwarded_ports.find(to.port);
+    const bool is_forwarded = found != kernel_.program->forwarded_ports.end() &&
+                              endpoint<tcp>(to).address().is_loopback();
+    return is_forwarded ? Place::of(found->second) : to;
+  }
+
+  // Whether its tunnel is waiting for a connection. That is decided now, if the last one has
+  // failed.
+  bool is_redialing() {
+    if (!redialer_ || !end_) {
+      return false;
+    }
+    redialer_->look();
+    return !end_->connected() && !end_->failed();
+  }
+
   // Returns the port to which the connection goes.
   std::uint16_t open_tunnel(simnet::HostId target, std::uint16_t port) {
+    redialer_.reset();
     tunnel_.reset();
     if (!kernel_.program->tunnel_to) {
       return port;
@@ -241,6 +274,16 @@ class TcpSocket final : public InternetSocket {
     }
     const std::uint16_t peer_port = tunnel->peer_port();
     tunnel_.emplace(kernel_, std::move(tunnel), port);
+    if (tunnel_->repeats()) {
+      const auto on_change = [this] {
+        options_changed();
+        announce(kAnyEvent);
+      };
+      redialer_.emplace(kernel_.machine, *tunnel_,
+                        Redialer::Socket{.end = end_,
+                                         .take = std::bind_front(&TcpSocket::take, this),
+                                         .on_change = on_change});
+    }
     return peer_port;
   }
 
@@ -275,7 +318,7 @@ class TcpSocket final : public InternetSocket {
   }
 
   long outcome_of_call() {
-    if (!end_->connected() && !end_->failed()) {
+    if (is_redialing() || (!end_->connected() && !end_->failed())) {
       return -EALREADY;
     }
     calling_ = false;
@@ -290,9 +333,13 @@ class TcpSocket final : public InternetSocket {
   int number_of(simnet::error_code error) const {
     return error.value() == ECONNRESET && !end_->connected() ? ECONNREFUSED : error.value();
   }
-  int take_error() override { return end_ ? number_of(end_->take_error()) : 0; }
+  int take_error() override { return end_ && !is_redialing() ? number_of(end_->take_error()) : 0; }
 
   void port_changed(bool only_room) override {
+    if (redialer_) {
+      redialer_->look_soon();
+      return;
+    }
     if (only_room) {
       if (tunnel_) {
         tunnel_->flush(*end_);
@@ -351,6 +398,7 @@ class TcpSocket final : public InternetSocket {
 
   simnet::TcpEndPtr end_;
   std::optional<TunnelEnd> tunnel_;
+  std::optional<Redialer> redialer_;
   std::shared_ptr<simnet::TcpListener> listener_;
   simnet::Fifo<std::shared_ptr<TcpSocket>> earlier_callers_;
   std::size_t backlog_ = 0;  // one more than listen(2) was given

@@ -39,6 +39,17 @@ std::size_t TunnelEnd::receive(simnet::TcpEnd& end) {
   return to_guest_.size();
 }
 
+std::optional<Duration> TunnelEnd::repeat(RepeatingTunnel::Connection connection) {
+  lift_counter_ban();
+  std::optional<RepeatingTunnel::Repeat> repeat = repeating_->repeat(connection);
+  if (!repeat) {
+    return std::nullopt;
+  }
+  to_peer_ = std::move(repeat->to_peer);
+  has_peer_ended_ = false;
+  return repeat->pause;
+}
+
 long TunnelEnd::read(Transfer& into) {
   const std::size_t count = to_guest_.copy(into.bytes.data(), into.bytes.size());
   if ((into.flags & MSG_PEEK) == 0) {

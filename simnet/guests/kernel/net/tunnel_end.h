@@ -2,6 +2,7 @@
 #pragma once
 
 #include "simnet/guests/kernel/kernel.h"
+#include "simnet/guests/repeating_tunnel.h"
 #include "simnet/tcp.h"
 
 namespace guests::kernel {
@@ -10,7 +11,10 @@ class TunnelEnd {
  public:
   // `named_port`: the one that the guest has connected to.
   TunnelEnd(Kernel& kernel, std::unique_ptr<Tunnel> tunnel, std::uint16_t named_port)
-      : kernel_(kernel), tunnel_(std::move(tunnel)), named_port_(named_port) {}
+      : kernel_(kernel),
+        tunnel_(std::move(tunnel)),
+        repeating_(dynamic_cast<RepeatingTunnel*>(tunnel_.get())),
+        named_port_(named_port) {}
 
   std::uint16_t named_port() const { return named_port_; }
   // Takes all of the bytes.
@@ -22,9 +26,16 @@ class TunnelEnd {
   std::size_t receive(simnet::TcpEnd& end);
   long read(Transfer& into);
 
+  bool repeats() const { return repeating_ != nullptr; }
+  // Returns the pause before a new connection, whose bytes then wait for flush(). Null: none is
+  // wanted. REQUIRES: repeats(), also for guest_ends().
+  std::optional<Duration> repeat(RepeatingTunnel::Connection connection);
+  void guest_ends() { repeating_->guest_ends(); }
+
  private:
   Kernel& kernel_;
   const std::unique_ptr<Tunnel> tunnel_;
+  RepeatingTunnel* const repeating_;  // the same; null: it is another kind
   const std::uint16_t named_port_;
   std::string to_guest_;
   std::string to_peer_;

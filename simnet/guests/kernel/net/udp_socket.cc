@@ -28,11 +28,11 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
     const std::string_view bytes(from.bytes.data(), from.bytes.size());
     open_port();
     kernel_.note_network_use();
-    if (to == kNameServer) {
+    if (to == kNameServer || to == kNameServerOfDocker) {
       ask_name_server(kernel_, std::string(bytes),
-                      [weak = weak_from_this()](const std::string& answer) {
+                      [weak = weak_from_this(), to](const std::string& answer) {
                         if (const auto self = weak.lock()) {
-                          self->arrived(answer, kNameServer);
+                          self->arrived(answer, to);
                         }
                       });
       return std::ssize(bytes);
@@ -74,6 +74,7 @@ class UdpSocket final : public InternetSocket, public std::enable_shared_from_th
 
  private:
   static constexpr Place kNameServer{0x7f00'0035, 53};
+  static constexpr Place kNameServerOfDocker{0x7f00'000b, 53};
 
   void open_port() {
     if (!port_ && !hears_nobody()) {
