@@ -162,7 +162,7 @@ drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
 drawproof_library(tls        traces/tls     INTO cli DEPS traces OpenSSL::SSL)
-drawproof_library(compose    traces/compose INTO cli ROOMS checks project
+drawproof_library(compose    traces/compose INTO cli ROOMS checks init project
   DEPS images tls trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests

@@ -80,9 +80,19 @@ constexpr std::array kWordings{
             "If their values matter, write a check"},
     Wording{"uncompared_payment",
             "a fault may have doubled a payment, but the same run without faults has died",
-            "Run that seed with --no-faults"}};
-static_assert(kWordings.size() ==
-              static_cast<std::size_t>(BlindSpot::Kind::uncompared_payment) + 1);
+            "Run that seed with --no-faults"},
+    Wording{"idle_client",
+            "{0} has only read, or has been refused, even without faults. So no purchase is tested",
+            "See what it does with --seed 1 --no-faults --calls"},
+    Wording{"unjudged_client",
+            "nothing checks the stock and the orders after faults, because {0} may then fail. The "
+            "tables that were seen to change: {1}",
+            "Name those of stock and money in `tables` of x-drawproof, or write `checks`"},
+    Wording{"stopped_client",
+            "{0} still ran long after the faults, and was stopped. So a server that hangs may be "
+            "missed",
+            "Give it a time limit for each request, or make `grace` longer"}};
+static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::stopped_client) + 1);
 
 // Those that share a sentence.
 struct SpotGroup {

@@ -36,6 +36,9 @@ struct BlindSpot {
     undecided_rows,        // none
     ignored_column,        // none; its table and name
     uncompared_payment,    // none
+    idle_client,           // that client
+    unjudged_client,       // those clients; the tables that were written
+    stopped_client,        // that client
   };
 
   Kind kind = Kind::other;

@@ -1,12 +1,16 @@
 // `drawproof init`: says what a Compose project lacks for a test, and writes the file with the
 // rest.
+#include <unistd.h>
+
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 
 #include "traces/cli/command.h"
 #include "traces/commands/words.h"
+#include "traces/compose/init/own_file.h"
+#include "traces/compose/init/schema_files.h"
 #include "traces/compose/project/loader.h"
-#include "traces/compose/project/schema_files.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -15,83 +19,6 @@ namespace {
 
 using compose::Project;
 using compose::Service;
-
-constexpr const char* kOwnFileText =
-    R"(# drawproof lays this over {file}. `docker compose` does not read it.
-services:
-  # It stands in for Stripe, also at https://api.stripe.com. Give your shop the key sk_test_1, and
-  # the webhook secret whsec_test.
-  {bank}:
-    x-drawproof: {{builtin: bank}}
-    # command: --events {address}/webhook
-
-  # Faults strike while the buyers run. A buyer should try again after an error, and exit with 0.
-  # Without an `image`, a service has the programs of this machine.
-  {buyer}:
-    x-drawproof: {{role: client}}
-    deploy: {{replicas: 2}}
-    depends_on: {awaited}
-    command:
-      - sh
-      - -c
-      - |
-        # Fill in: what one customer does. A plain $ is written $$.
-        curl -sS --retry 30 --retry-delay 1 --retry-all-errors {address}/ || true
-
-  # It runs when the faults are over and the servers are healthy again.
-  {check}:
-    x-drawproof: {{role: final}}
-    command:
-      - sh
-      - -c
-      - |
-        # Fill in: ask your shop or its database, and exit with 1 if something is wrong.
-        echo "the final check is not filled in yet: see {own_file}"
-        exit 1
-
-# Instead of that service, drawproof can read the database itself. It compares the final rows of
-# the `tables` with those of runs in which one request comes after the other, and it runs each of
-# the `checks`, which must return no rows. {source_of_tables}
-# x-drawproof:
-#   tables: [{tables}]
-#   checks:
-#     nothing is oversold: SELECT id FROM products WHERE stock < 0
-)";
-
-// A shop usually has a port, and no other service depends on it.
-const Service* likely_shop(const Project& project) {
-  const auto rank = [&](const Service& service) {
-    const bool is_awaited = std::ranges::any_of(project.services, [&](const Service& other) {
-      return other.depends_on.contains(service.name);
-    });
-    return std::pair(!service.port.empty(), !is_awaited);
-  };
-  const auto found = std::ranges::max_element(project.services, {}, rank);
-  return found == project.services.end() ? nullptr : &*found;
-}
-
-std::string free_name(const Project& project, std::string name) {
-  while (std::ranges::count(project.services, name, &Service::name) != 0) {
-    name.insert(0, "test-");
-  }
-  return name;
-}
-
-std::string own_file_text(const Project& project, const Service& shop,
-                          const std::set<std::string>& tables) {
-  return fmt::format(
-      kOwnFileText,
-      fmt::arg("tables", tables.empty() ? "orders" : fmt::format("{}", fmt::join(tables, ", "))),
-      fmt::arg("source_of_tables", tables.empty() ? "Fill in the tables of stock and money."
-                                                  : "These tables are from your schema."),
-      fmt::arg("file", input::harmless(std::filesystem::path(project.file).filename().string())),
-      fmt::arg("own_file", compose::kOwnFile), fmt::arg("bank", free_name(project, "bank")),
-      fmt::arg("buyer", free_name(project, "buyer")),
-      fmt::arg("check", free_name(project, "check")),
-      fmt::arg("address", "http://" + shop.name + (shop.port.empty() ? "" : ":" + shop.port)),
-      fmt::arg("awaited", fmt::format("{{\"{}\": {{condition: service_{}}}}}", shop.name,
-                                      shop.health ? "healthy" : "started")));
-}
 
 void say_row(const char* label, const std::string& text) {
   traces::say("{:10}{}\n", label, input::harmless(text));
@@ -122,12 +49,100 @@ void say_survey(const Project& project) {
   }
 }
 
-int run_init(const Choice& choice, bool force) {
+// Empty: this machine lacks it.
+std::filesystem::path find_program(const std::string& name) {
+  for (const std::string& folder : compose::split_at(':', from_environment("PATH").value_or(""))) {
+    if (std::filesystem::path file = std::filesystem::path(folder) / name;
+        file.is_absolute() && ::access(file.c_str(), X_OK) == 0) {
+      return file;
+    }
+  }
+  return {};
+}
+
+// `wanted`: the file that --script names; empty: the most promising one.
+std::optional<compose::Script> choose_script(const std::vector<compose::Script>& scripts,
+                                             const std::filesystem::path& folder,
+                                             const std::string& wanted) {
+  const auto found = std::ranges::find_if(scripts, [&](const compose::Script& it) {
+    std::error_code ignored;
+    return wanted.empty() || std::filesystem::equivalent(folder / it.file, wanted, ignored);
+  });
+  if (found == scripts.end() && !wanted.empty()) {
+    throw faults::InputError(
+        "--script " + wanted +
+        ": expected a file below the folder of the Compose file that is a script for k6 or Locust, "
+        "a Postman collection, or a shell script that calls the shop with curl");
+  }
+  return found == scripts.end() ? std::nullopt : std::optional(*found);
+}
+
+void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Script>& scripts) {
+  constexpr std::size_t kMostOthers = 5;
+  const std::string address = proposal.front_door.address();
+  if (const std::optional<compose::Script>& script = proposal.script) {
+    say_row("Buyers", fmt::format("{} ({}), at {}", script->file, script->tool,
+                                  script->calls_localhost ? "the published ports" : address));
+    compose::Words others;
+    for (const compose::Script& other : scripts) {
+      if (other.file != script->file && others.size() < kMostOthers) {
+        others.push_back(other.file);
+      }
+    }
+    if (!others.empty()) {
+      say_row("", fmt::format("--force --script FILE takes another: {}", fmt::join(others, ", ")));
+    }
+    if (proposal.program.empty() && !script->image.empty()) {
+      say_row("Missing", fmt::format("the program {}, unless you have its image. To get that:",
+                                     script->command.front()));
+      say_row("", "  docker pull " + script->image);
+    }
+  } else {
+    say_row("Buyers", "no script was found, so they only fetch " + address + "/. Add a purchase");
+  }
+}
+
+void say_tables(const compose::Proposal& proposal) {
+  say_row("Tables",
+          proposal.tables.empty()
+              ? "no schema was found. The first run lists the tables that the buyers change"
+              : fmt::format("it proposes to compare {} with serial runs",
+                            fmt::join(proposal.tables, ", ")));
+}
+
+struct InitOptions {
+  bool force = false;
+  std::string script;
+};
+
+void write_own_file(const Project& project, const std::string& own_file,
+                    const InitOptions& options) {
+  const std::filesystem::path folder = std::filesystem::path(own_file).parent_path();
+  const compose::FrontDoor front_door = compose::front_door_of(project);
+  const std::vector<compose::Script> scripts = compose::find_scripts(folder, front_door.address());
+  const std::optional<compose::Script> script = choose_script(scripts, folder, options.script);
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const compose::Proposal proposal{
+      .front_door = front_door,
+      .script = script,
+      .program = script ? find_program(script->command.front()) : "",
+      .tables = compose::likely_tables(folder),
+      .date = std::max<std::chrono::seconds>(std::chrono::ceil<std::chrono::minutes>(now),
+                                             simnet::kUsualDate)};
+  traces::save_text(own_file_text(project, proposal), own_file, options.force, "init");
+  say_row("Wrote", own_file);
+  if (compose::needs_buyers(project)) {
+    say_buyers(proposal, scripts);
+  }
+  say_tables(proposal);
+}
+
+int run_init(const Choice& choice, const InitOptions& options) {
   namespace fs = std::filesystem;
   compose::Words files = choice.files();
   const fs::path folder = fs::path(files.front()).parent_path();
   const std::string own_file = folder / compose::kOwnFile;
-  const bool is_kept = fs::exists(own_file) && !force;
+  const bool is_kept = fs::exists(own_file) && !options.force;
   files.erase(std::remove(files.begin() + 1, files.end(), own_file), files.end());
   if (is_kept) {
     files.push_back(own_file);
@@ -136,21 +151,14 @@ int run_init(const Choice& choice, bool force) {
       compose::read_project(files.front(), from_environment,
                             {.more_files = {files.begin() + 1, files.end()}, .is_survey = true});
   say_survey(project);
-  const Service* const shop = likely_shop(project);
-  if (shop == nullptr) {
+  if (project.services.empty()) {
     throw faults::InputError(project.file + ": expected services");
   }
   if (is_kept) {
     say_row("Kept", own_file + "; --force replaces it");
   } else {
-    const std::set<std::string> tables = compose::likely_tables(folder);
-    traces::save_text(own_file_text(project, *shop, tables), own_file, force, "init");
+    write_own_file(project, own_file, options);
     files.push_back(own_file);
-    say_row("Wrote", own_file + ", with a bank, a buyer and a final check to fill in");
-    if (!tables.empty()) {
-      say_row("Tables",
-              fmt::format("it proposes to compare {} with serial runs", fmt::join(tables, ", ")));
-    }
   }
   std::string command = "drawproof test";
   for (const std::string& file : files) {
@@ -163,15 +171,18 @@ int run_init(const Choice& choice, bool force) {
 }  // namespace
 
 void add_init(CLI::App& program, Choice& choice, Action& action) {
-  const auto force = std::make_shared<bool>(false);
+  const auto options = std::make_shared<InitOptions>();
   CLI::App& init = *program.add_subcommand(
       "init",
       "List what a Compose project lacks for `test`, such as images. Write compose.drawproof.yaml\n"
-      "beside it, with a bank, a buyer and a final check to fill in");
+      "beside it, with a bank, buyers that run a script of yours, and tables to compare");
   choice.require_file(init);
-  init.add_flag("--force", *force, "Replace that file if it exists");
-  init.callback([&choice, &action, force] {
-    action = [&choice, force] { return run_init(choice, *force); };
+  init.add_flag("--force", options->force, "Replace that file if it exists");
+  init.add_option("--script", options->script,
+                  "The script of the buyers: for k6 or Locust, a Postman collection, or a shell "
+                  "script. Default: the most promising one");
+  init.callback([&choice, &action, options] {
+    action = [&choice, options] { return run_init(choice, *options); };
   });
 }
 

@@ -33,6 +33,10 @@ void BankWatch::connect(guests::Program& program, bool needs_deliveries) {
     line += text;
     if (line.ends_with('\n')) {
       const faults::Json json = faults::Json::parse(std::exchange(line, {}));
+      if (json.contains("unknown_parameter")) {
+        unknown_parameters_.insert(run_.cleaned(json.at("unknown_parameter").get<std::string>()));
+        return;
+      }
       records_.take(host.id(), traces::microseconds(run_.world().now()), json);
       if (json.contains("kind")) {
         take_comparison(json);

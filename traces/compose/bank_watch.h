@@ -29,6 +29,8 @@ class BankWatch {
   // Whether the bank would have noticed a second charge for each order.
   bool has_judged_all_charges() const { return has_named_charge_ && !has_unnamed_charge_; }
   bool has_seen_a_charge() const { return has_named_charge_ || has_unnamed_charge_; }
+  // Of requests, which the bank has accepted without giving them an effect.
+  const std::set<std::string>& unknown_parameters() const { return unknown_parameters_; }
   const traces::BlindSpots& blind_spots() const { return blind_spots_; }
 
  private:
@@ -42,6 +44,7 @@ class BankWatch {
   std::string latest_payer_;
   std::string double_payer_;
   std::map<std::string, faults::Json> details_;  // of the latest charge of each order
+  std::set<std::string> unknown_parameters_;
   bool has_named_charge_ = false;
   bool has_unnamed_charge_ = false;
   traces::BlindSpots blind_spots_;

@@ -53,7 +53,13 @@ fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
     }
   };
   const Words ending = names_of(project, [](const Service& it) { return it.role != Role::server; });
-  add("the exit code", ending);
+  const auto may_give_up = [](const Service& it) {
+    return it.role == Role::client && it.retries != Retries::own;
+  };
+  add("the exit code", names_of(project, [&](const Service& it) {
+        return it.role != Role::server && !may_give_up(it);
+      }));
+  add("without faults, the exit code", names_of(project, may_give_up));
   for (const std::string& name : ending) {
     evidence.properties.insert({name + " must succeed", name + " must end"});
   }
@@ -105,6 +111,7 @@ Json seen_in(const Project& project, const Observed& observed, const trial::Play
             {"has_history", played.situations.contains(kHistoryIsDecided)},
             {"failed_servers", observed.failed_servers},
             {"outside_names", observed.outside_names},
+            {"unknown_parameters", observed.unknown_parameters},
             {"has_run_templates", observed.has_run_templates},
             {"is_cut_short", played.trace.verdict.outcome == traces::Outcome::unsupported},
             {"has_failed", runs::is_failure(played.trace.verdict)},
@@ -273,6 +280,11 @@ Baseline baseline_with(const Project& project, const MakeSetup& make_setup, TlsL
     print_note(project,
                fmt::format("the simulation is offline, so nothing is at {}. To stand in for "
                            "one, give its name to a service as an alias",
+                           fmt::join(names, ", ")));
+  }
+  if (const Words names = seen.at("unknown_parameters"); !names.empty()) {
+    print_note(project,
+               fmt::format("the bank accepts these parameters, but they have no effect: {}",
                            fmt::join(names, ", ")));
   }
   if (const Words names = names_of(project, has_test_commands);

@@ -8,6 +8,7 @@
 #include "traces/compose/files.h"
 #include "traces/compose/own_output.h"
 #include "traces/compose/places.h"
+#include "traces/compose/project/date.h"
 #include "traces/compose/targets.h"
 #include "traces/runs/processes/snapshot.h"
 #include "traces/story/json.h"
@@ -98,6 +99,9 @@ Json noted_of(const Project& project, const ScenePlan& plan) {
   if (!project.secret_variables.empty()) {
     noted["secrets"] = project.secret_variables;
   }
+  if (project.date) {
+    noted["date"] = date_text(*project.date);
+  }
   if (!plan.declined_tls.empty()) {
     noted[kDeclinedTls] = plan.declined_tls;
   }
@@ -125,7 +129,8 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
                                   .may_prolong_faults = !project->duration}};
   const bool has_bank =
       std::ranges::any_of(project->services, &Service::is_bank) && !project->runs_as_first_format;
-  setup.programs->follows_calls = has_bank || project->has_row_checks();
+  setup.programs->follows_calls =
+      has_bank || project->has_row_checks() || !project->has_only_own_retries();
   if (constexpr std::size_t kMemo_bytes = 256 << 20; has_bank || !project->tables.empty()) {
     setup.programs->memo = std::make_shared<traces::SharedMemo>(kMemo_bytes);
   }
@@ -304,6 +309,10 @@ std::shared_ptr<ComposeSystem> system_for_trace(const Call& call) {
     if (value && before.contains(name) && before.at(name) != *value) {
       changed.push_back("the variable " + name);
     }
+  }
+  if (const std::string date = noted.value("date", date_text(simnet::kUsualDate));
+      !call.scenario.is_null() && date != date_text(project.date.value_or(simnet::kUsualDate))) {
+    changed.push_back("the date, which was " + date);
   }
   if (!changed.empty()) {
     print_note(project,

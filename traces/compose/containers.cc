@@ -34,12 +34,19 @@ void Containers::set_addresses() {
 void Containers::set_names() {
   std::map<std::string, simnet::Names::Addresses> names;
   for (const Replica& replica : replicas_) {
-    if (replica.service.is_bank && !project_.runs_as_first_format) {
-      bank_access_.add(replica.service, replica.host->id());
+    const Service& service = replica.service;
+    if ((service.is_bank || service.has_outside_name()) && !project_.runs_as_first_format) {
+      tls_access_.add(service, *replica.host);
+    }
+    if (service.is_bank && !project_.runs_as_first_format) {
       bank_watch_.add_bank(replica.host->id());
     }
-    Words aliases = replica.service.aliases;
+    Words aliases = service.aliases;
     aliases.push_back(replica.host->name());
+    if (const auto more = service.docker_names.find(replica.host->name());
+        more != service.docker_names.end()) {
+      aliases.insert(aliases.end(), more->second.begin(), more->second.end());
+    }
     for (std::string& alias : aliases) {
       std::ranges::transform(alias, alias.begin(), [](unsigned char c) { return std::tolower(c); });
       if (std::ranges::count(names[alias], replica.host->address()) == 0) {
@@ -50,6 +57,16 @@ void Containers::set_names() {
   for (auto& [alias, addresses] : names) {
     if (run_.world().find(alias) == nullptr) {
       run_.world().names().set(alias, std::move(addresses));
+    }
+  }
+}
+
+void Containers::forward_published_ports(guests::Program& program) const {
+  for (const Replica& replica : replicas_) {
+    for (const Port& port : replica.service.ports) {
+      if (port.published != 0 && !replica.service.is_in_host_network) {
+        program.forwarded_ports.try_emplace(port.published, replica.host->address(), port.inner);
+      }
     }
   }
 }
@@ -105,7 +122,11 @@ void Containers::connect(const Replica& replica, guests::Program& program) {
     return;
   }
   program.shared_folders = shared_folders_;
-  bank_access_.connect(program);
+  tls_access_.connect(program);
+  watchers_.retries.connect(replica, program);
+  if (replica.service.is_in_host_network) {
+    forward_published_ports(program);
+  }
   database_tls_.connect(program);
   watchers_.quiet.connect(program);
   if (watchers_.observed != nullptr) {

@@ -7,13 +7,14 @@
 #include <set>
 #include <string>
 
-#include "traces/compose/bank_access.h"
 #include "traces/compose/bank_watch.h"
+#include "traces/compose/client_retries.h"
 #include "traces/compose/head_start.h"
 #include "traces/compose/observed.h"
 #include "traces/compose/quiet_periods.h"
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"
+#include "traces/compose/tls_access.h"
 
 namespace compose {
 
@@ -24,6 +25,7 @@ class Containers {
     Reports& reports;
     HeadStart& head_start;
     QuietPeriods& quiet;
+    ClientRetries& retries;
     Observed* observed = nullptr;
   };
 
@@ -48,13 +50,14 @@ class Containers {
  private:
   void set_addresses();
   void set_names();
+  void forward_published_ports(guests::Program& program) const;
   void connect(const Replica& replica, guests::Program& program);
 
   trial::Run& run_;
   const Project& project_;
   Replicas& replicas_;
   const Watchers watchers_;
-  BankAccess bank_access_;
+  TlsAccess tls_access_;
   BankWatch bank_watch_;
   DatabaseTls database_tls_;
   const std::shared_ptr<guests::SharedFolders> shared_folders_ = guests::make_shared_folders();

@@ -1,7 +1,11 @@
 #include "traces/compose/failures.h"
 
+#include <algorithm>
+#include <array>
 #include <set>
 
+#include "traces/calls/bytes.h"
+#include "traces/compose/project/date.h"
 #include "traces/fuzz/signature.h"
 #include "traces/text.h"
 
@@ -78,6 +82,24 @@ Failure failed_wait(const std::string& what, const Words& awaited, trial::Run& r
     failure.what += gaps_of_service(service, run, replicas);
   }
   return failure;
+}
+
+std::string hint_at_date(const Failure& failure, trial::Run& run, const Replicas& replicas) {
+  // As OpenSSL, Node.js, Go, Java and libraries for JSON Web Tokens put it.
+  constexpr std::array kSigns{"not yet valid",      "not_yet_valid",      "notyetvalid",
+                              "not valid yet",      "cert_has_expired",   "certificate has expired",
+                              "certificateexpired", "used before issued", "license has expired"};
+  std::string said = failure.what;
+  for (const Replica& replica : replicas) {
+    said += replica.lines.shown();
+  }
+  said = calls::lower_case(said);
+  if (std::ranges::none_of(kSigns,
+                           [&](const char* it) { return said.find(it) != std::string::npos; })) {
+    return {};
+  }
+  return fmt::format("; the simulated date is {}, and `date` of x-drawproof sets it",
+                     date_text(run.world().date()));
 }
 
 }  // namespace compose

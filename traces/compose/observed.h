@@ -30,7 +30,8 @@ struct Observed {
   StartUpCalls start_up_calls = {};
   std::string awaited = {};  // what a service has last waited for, in words
   bool has_run_templates = false;
-  std::set<std::string> outside_names = {};  // that services have asked for
+  std::set<std::string> outside_names = {};       // that services have asked for
+  std::set<std::string> unknown_parameters = {};  // as in BankWatch
   // Called when a server fails. `lines`: its last ones, if it is not started again.
   std::function<void(const std::string& what, const std::string& lines)> on_failure;
 };

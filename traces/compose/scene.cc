@@ -23,6 +23,13 @@ std::uint64_t changes_of(const simnet::Disk& disk) {
   return disk.stats().writes + disk.files().size();
 }
 
+bool restarts_after(int code, const Replica& server) {
+  const Service& service = server.service;
+  return server.restarts < service.most_restarts &&
+         (service.restart == guests::Restart::always ||
+          (service.restart == guests::Restart::on_failure && code != 0));
+}
+
 }  // namespace
 
 Scene::Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Observed* observed)
@@ -32,13 +39,17 @@ Scene::Scene(trial::Run& run, const Project& project, const ScenePlan& plan, Obs
       observed_(observed),
       reports_(run, project, plan.expected),
       head_start_(run),
-      containers_(
-          run, project, replicas_, plan.declined_tls,
-          {.reports = reports_, .head_start = head_start_, .quiet = quiet_, .observed = observed}),
+      containers_(run, project, replicas_, plan.declined_tls,
+                  {.reports = reports_,
+                   .head_start = head_start_,
+                   .quiet = quiet_,
+                   .retries = retries_,
+                   .observed = observed}),
       order_(run, replicas_, composer_, head_start_, observed,
              {.start = [this](Replica& replica) { start(replica); },
               .on_clients_could_start = [this] { write_back_everything(); },
               .on_settled = std::bind_front(&Scene::on_settled, this)}) {
+  run.world().set_date(project.date.value_or(simnet::kUsualDate));
   // All that is written before the faults begin is made durable: a real set-up is long past then.
   if (run.is_starting_up()) {
     reports_.on_setup = [this] { run_.ready(); };
@@ -86,6 +97,13 @@ void Scene::add(const Service& service) {
 
 void Scene::attach(const trial::Facilities& facilities) {
   checks_.emplace(run_, project_, containers_.bank_watch().records(), facilities);
+}
+
+ClientRetries::Circumstances Scene::circumstances() const {
+  if (!checks_) {
+    return {};
+  }
+  return {.seed = checks_->seed(), .is_serial_run = checks_->is_serial_run()};
 }
 
 void Scene::between_events() {
@@ -144,7 +162,31 @@ void Scene::seed_begins() {
   });
 }
 
-void Scene::calm_begins() { order_.calm_begins(); }
+void Scene::calm_begins() {
+  order_.calm_begins();
+  if (!project_.has_only_own_retries()) {
+    run_.world().at(run_.world().now() + (project_.grace / 2), [this] { stop_excused_clients(); });
+  }
+}
+
+// A client without a time limit waits for ever for a server that has lost power.
+void Scene::stop_excused_clients() {
+  for (Replica& replica : replicas_) {
+    if (replica.starts == 0 || replica.code || !retries_.is_excused(replica)) {
+      continue;
+    }
+    stopped_clients_.insert(replica.service.name);
+    const auto stop = [this, &replica] {
+      run_.tell(*replica.host, "is stopped, because it still runs long after the faults");
+      replica.is_asked_to_end = true;
+      replica.host->exit();
+      end_for_good(replica, 128);
+      order_.update_soon();
+    };
+    replica.host->context().schedule(run_.world().now(),
+                                     std::make_unique<simnet::FunctionTask<decltype(stop)>>(stop));
+  }
+}
 
 void Scene::boot(Replica& replica) {
   replica.is_asked_to_end = replica.is_healthy = replica.is_checked = false;
@@ -232,9 +274,8 @@ void Scene::on_exit(Replica& replica, int code) {
   composer_.replica_stops(replica);
   replica.runs_hooks = false;
   const Service& service = replica.service;
-  const bool restarts = service.role == Role::server && replica.restarts < service.most_restarts &&
-                        (service.restart == guests::Restart::always ||
-                         (service.restart == guests::Restart::on_failure && code != 0));
+  const bool restarts = service.role == Role::server ? restarts_after(code, replica)
+                                                     : code != 0 && retries_.restarts(replica);
   if (!replica.is_asked_to_end && code != 0) {
     note_failure(replica, code, restarts);
   } else {
@@ -298,7 +339,9 @@ void Scene::on_ended(Replica& replica, int code) {
   end_for_good(replica, code);
   if (code != 0 && replica.failure) {
     const Failure& failure = *replica.failure;
-    if (service.role != Role::server || service.is_bank) {
+    if (retries_.is_excused(replica)) {
+      run_.tell(*replica.host, "gives up, which is no failure after a fault");
+    } else if (service.role != Role::server || service.is_bank) {
       report(service.name + " must succeed", with_causes(failure, run_, replicas_));
     } else if (service.health) {
       const std::string what = exit_of(replica, code).what + ", and does not restart";
@@ -309,6 +352,7 @@ void Scene::on_ended(Replica& replica, int code) {
 }
 
 void Scene::report(const std::string& property, Failure failure) {
+  failure.what += hint_at_date(failure, run_, replicas_);
   run_.violated_with_signature(property, std::move(failure.what), std::move(failure.signature));
 }
 
@@ -391,12 +435,22 @@ traces::BlindSpots Scene::review(const std::vector<calls::Call>& calls) {
   if (observed_ != nullptr) {
     observed_->encrypted_links = containers_.database_tls().encrypted();
     observed_->needed_tls = containers_.database_tls().needed(calls);
+    observed_->unknown_parameters = containers_.bank_watch().unknown_parameters();
     observed_->has_seen_a_charge = containers_.bank_watch().has_seen_a_charge();
     observed_->has_judged_all_charges = containers_.bank_watch().has_judged_all_charges();
   }
   traces::BlindSpots spots = containers_.bank_watch().blind_spots();
   traces::add(spots, undecoded_connections(replicas_, calls, start_up_ended_));
   traces::add(spots, spared_files(replicas_, run_));
+  for (const std::string& service : stopped_clients_) {
+    spots.insert({.kind = traces::BlindSpot::Kind::stopped_client, .services = {service}});
+  }
+  if (observed_ != nullptr && observed_->first_client) {
+    traces::add(spots, idle_clients(replicas_, calls));
+    if (observed_->assertions.empty()) {
+      traces::add(spots, unjudged_clients(project_, calls, *observed_->first_client, run_));
+    }
+  }
   if (checks_) {
     traces::add(spots, checks_->blind_spots());
   }

@@ -35,6 +35,8 @@ class Scene final : public trial::ProgramScene {
 
  private:
   void add(const Service& service);
+  ClientRetries::Circumstances circumstances() const;
+  void stop_excused_clients();
   void on_settled(simnet::Time since, std::function<void()> then);
   void judge_services();
   void boot(Replica& replica);
@@ -57,11 +59,13 @@ class Scene final : public trial::ProgramScene {
   HeadStart head_start_;
   Replicas replicas_;
   QuietPeriods quiet_{run_};
+  ClientRetries retries_{run_, project_, [this] { return circumstances(); }};
   Containers containers_;
   Composer composer_{run_, replicas_, quiet_, [this] { order_.update_soon(); }};
   StartOrder order_;
   std::optional<Checks> checks_;  // null: nothing needs them
   simnet::Time start_up_ended_{};
+  std::set<std::string> stopped_clients_;  // services
   bool has_started_a_client_ = false;
 };
 

@@ -40,6 +40,9 @@ aim::Targets targets_of(const Project& project, std::chrono::milliseconds faults
   targets.may_repeat_posts =
       project.repeats_posts.value_or(std::ranges::any_of(project.services, &Service::is_bank));
   targets.never_repeated = project.never_repeated;
+  targets.has_seed_without_retries =
+      project.has_clients_with(Retries::requests) || project.has_clients_with(Retries::restart);
+  targets.date = project.date.value_or(simnet::kUsualDate);
   return targets;
 }
 

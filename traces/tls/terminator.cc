@@ -72,10 +72,9 @@ class ServerSession final : public guests::Tunnel {
 
 // A session ticket would have the real time in it. The lists are fixed, so that the handshake does
 // not depend on this machine's version or settings of OpenSSL.
-Terminator::Terminator(const std::vector<std::string>& names, std::uint16_t port)
+Terminator::Terminator(const std::vector<std::string>& names)
     : context_(SSL_CTX_new_ex(context_with_fixed_random(), nullptr, TLS_server_method()),
-               SSL_CTX_free),
-      port_(port) {
+               SSL_CTX_free) {
   SSL_CTX* const it = context_.get();
   check(it != nullptr, "make a server");
   SSL_CTX_set_options(it, SSL_OP_NO_TICKET);
@@ -91,8 +90,8 @@ Terminator::Terminator(const std::vector<std::string>& names, std::uint16_t port
         "set up a server");
 }
 
-std::unique_ptr<guests::Tunnel> Terminator::open() const {
-  return std::make_unique<ServerSession>(context_.get(), port_);
+std::unique_ptr<guests::Tunnel> Terminator::open(std::uint16_t port) const {
+  return std::make_unique<ServerSession>(context_.get(), port);
 }
 
 }  // namespace tls

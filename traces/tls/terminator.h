@@ -13,15 +13,14 @@ namespace tls {
 
 class Terminator {
  public:
-  // `names`: those of its certificate (authority.h). `port`: where the plain text goes. Errors:
-  // std::runtime_error.
-  Terminator(const std::vector<std::string>& names, std::uint16_t port);
+  // `names`: those of its certificate (authority.h). Errors: std::runtime_error.
+  explicit Terminator(const std::vector<std::string>& names);
 
-  std::unique_ptr<guests::Tunnel> open() const;
+  // `port`: where the plain text goes.
+  std::unique_ptr<guests::Tunnel> open(std::uint16_t port) const;
 
  private:
   std::shared_ptr<SSL_CTX> context_;
-  std::uint16_t port_;
 };
 
 }  // namespace tls

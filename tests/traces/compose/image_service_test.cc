@@ -116,8 +116,8 @@ TEST_F(ImageService, InitListsWhatIsMissingAndWritesAFileThatRuns) {
           "Wrote     compose.drawproof.yaml"});
   EXPECT_TRUE(has(read("compose.drawproof.yaml"), "http://web:8000/"));
   top_.clear();
-  services_ = "  web: {command: sleep 999}\n";
-  expect({"test", "--seed", "1", "--no-faults"}, 1, {"the final check is not filled in yet"});
+  services_ = "  web: {command: /usr/bin/python3 -S -m http.server 8000}\n";
+  expect({"test", "--seed", "1", "--no-faults"}, 0, {"buyer has only read", "nothing checks"});
   folder_.write("compose.drawproof.yaml", "services: {}\n");
   expect({"init"}, 0, {"Kept"});
   EXPECT_EQ(read("compose.drawproof.yaml"), "services: {}\n");

@@ -99,6 +99,69 @@ TEST_F(Provider, ChargesThatDifferInUnknownMetadataAreNamedButNotCounted) {
   expect_calm(0, {"Perhaps paid twice: 12.00 eur, order 7", "differ only in the metadata job_id"});
 }
 
+TEST_F(Provider, ItStoresHarmlessParametersAndRefusesThoseThatMoveMoney) {
+  shop(
+      "new() { api payment_intents -d amount=4500 -d currency=eur \"$@\"; }\n"
+      "i=$(new -H Stripe-Account:acct_1 -d application_fee_amount=100 -d radar_options[session]=s "
+      "-d status=succeeded | id pi)\n"
+      "api payment_intents/$i -H Stripe-Account:acct_1 | tr , '\\n' | grep -E 'fee|radar|status'\n"
+      "session() { api checkout/sessions -d mode=payment -d success_url=http://shop/ "
+      "-d line_items[0][quantity]=1 -d line_items[0][price_data][currency]=eur "
+      "-d line_items[0][price_data][unit_amount]=900 "
+      "-d line_items[0][price_data][product_data][name]=seat -d $1 | "
+      "grep -oE 'checkout.session\"|parameter_unknown' | head -n 1 | sed \"s/^/$2 /\"; }\n"
+      "session automatic_tax[enabled]=false one; session automatic_tax[enabled]=true two\n"
+      "session line_items[0][tax_rates][0]=txr_1 three; session metdata[order]=7 four\n"
+      "api 'refunds?status=failed' | grep -o 'unknown parameter: status'");
+  expect_calm(
+      0, {"have no effect: automatic_tax[enabled], radar_options[session], status",
+          R"("application_fee_amount":100)", R"("status":"requires_payment_method")",
+          R"("radar_options":{"session":"s"})", "one checkout.session", "two parameter_unknown",
+          "three parameter_unknown", "four parameter_unknown", "unknown parameter: status"});
+}
+
+TEST_F(Provider, AManualConfirmationIsRepeatedByTheShop) {
+  shop(
+      "status() { grep -o '\"status\":\"[a-z_]*'; }\n"
+      "manual=\"$pay -d confirmation_method=manual -d return_url=http://shop/back\"\n"
+      "api payment_intents $manual -d payment_method=pm_card_visa | status\n"
+      "i=$(api payment_intents $manual -d payment_method=pm_card_authenticationRequired | id pi)\n"
+      "curl -s -o /dev/null -w '%{redirect_url}\\n' -d answer=yes bank:12111/confirm/$i | cut -d "
+      "'&' -f 2\n"
+      "api payment_intents/$i | status\n"
+      "api payment_intents/$i/confirm -u pk_test_1: -d client_secret=${i}_secret_test | "
+      "grep -o secret_key_required\n"
+      "api payment_intents/$i/confirm -X POST | status");
+  expect_calm(0, {"succeeded", "payment_intent_client_secret=pi_", "requires_confirmation",
+                  "secret_key_required", "succeeded"});
+}
+
+TEST_F(Provider, APublishableKeyConfirmsOnlyWithTheClientSecret) {
+  shop(
+      "new() { api payment_intents -d amount=4500 -d currency=eur | id pi; }; i=$(new); j=$(new)\n"
+      "as_buyer() { api \"$@\" -u pk_test_1: | grep -oE 'secret_key_required|succeeded'; }\n"
+      "card='-d payment_method=pm_card_visa'; secret=\"-d client_secret=${i}_secret_test\"\n"
+      "echo $(as_buyer payment_intents/$i/confirm $card) $(as_buyer payment_intents)\n"
+      "echo other $(as_buyer payment_intents/$j/confirm $card $secret)\n"
+      "echo own $(as_buyer payment_intents/$i/confirm $card $secret)");
+  expect_calm(
+      0, {"secret_key_required secret_key_required", "other secret_key_required", "own succeeded"});
+}
+
+TEST_F(Provider, ACardIsChargedInOneStep) {
+  shop(
+      "charge() { api charges -d amount=1200 -d currency=eur \"$@\"; }\n"
+      "charge -d source=tok_chargeDeclined | grep -o card_declined\n"
+      "h=$(charge -d customer=$(api customers -d source=tok_visa | id cus) -d capture=false | id "
+      "ch)\n"
+      "api charges/$h/capture -d amount=700 | grep -o '\"amount_captured\":[0-9]*'\n"
+      "api charges/$h/capture -X POST | grep -o charge_already_captured\n"
+      "api refunds -d charge=$h | grep -o '\"amount\":[0-9]*'\n"
+      "for try in 1 2; do charge -d source=tok_visa -d metadata[order]=7 >/dev/null; done");
+  expect_calm(1, {"card_declined", R"("amount_captured":700)", "charge_already_captured",
+                  R"("amount":700)", "Paid twice"});
+}
+
 TEST_F(Provider, AThreadStallsUnderTlsToo) {
   top_ = "x-drawproof: {duration: 20s}\n";
   shop("api balance -m 20 >/dev/null; [ $(date +%S) -lt 10 ] || echo it is late");

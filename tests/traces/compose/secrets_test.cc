@@ -150,6 +150,17 @@ TEST_F(Secrets, ErrorsOfTheFileAndHealthChecksDoNotShowThem) {
   expect_discreet({"test", "compose.yaml"}, 1, {"its check ends with code 1: ${DB_PASSWORD}"});
 }
 
+TEST_F(Secrets, APasswordThatIsAlsoANameIsPublic) {
+  folder_.write("more.env", "DATABASE_URL=postgres://shop:tickets@db/shop\nDB_PASSWORD=cashier\n");
+  top_ = "name: tickets\n";
+  add("cashier", "echo GET /tickets/1 by cashier",
+      "env_file: more.env, x-drawproof: {role: client}");
+  expect_calm(0, {"GET /tickets/1 by cashier"});
+  EXPECT_FALSE(has(expect({"config"}, 0).out, "${"));
+  top_ = "name: other\n";
+  expect_calm(0, {"GET /${password of DATABASE_URL}/1"});
+}
+
 }  // namespace
 }  // namespace compose_command_test
 #endif

@@ -39,6 +39,9 @@ class Checks {
   // Call it at the end of the run.
   void end();
 
+  std::uint64_t seed() const { return facilities_.recipe.seed; }
+  bool is_serial_run() const { return gate_.has_value(); }
+
   const traces::BlindSpots& blind_spots() const { return blind_spots_; }
   const std::string& error() const { return error_; }  // as in RowJudge::Judgement
   // Of the first violation, if it is one of these checks. Otherwise null, and empty.

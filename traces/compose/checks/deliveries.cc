@@ -84,11 +84,14 @@ int status_of(const calls::Call& call) {
   return status;
 }
 
-bool has_failed(const calls::Call& call, const Delivery& delivery) {
+bool asks_to_try_again(int status) {
   constexpr int kFirstServerError = 500;
   constexpr std::array kTryAgain{408, 423, 425, 429};
-  return !delivery.is_heard || status_of(call) >= kFirstServerError ||
-         std::ranges::count(kTryAgain, status_of(call)) > 0 ||
+  return status >= kFirstServerError || std::ranges::count(kTryAgain, status) > 0;
+}
+
+bool has_failed(const calls::Call& call, const Delivery& delivery) {
+  return !delivery.is_heard || asks_to_try_again(status_of(call)) ||
          (!is_client_error(call) && has_errors(object_in_answer(call)));
 }
 

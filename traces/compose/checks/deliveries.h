@@ -42,6 +42,8 @@ class Deliveries {
 
 // The status of an HTTP call. 0: it has no answer.
 int status_of(const calls::Call& call);
+// Whether an answer with this status leaves open what the request has done, or says "later".
+bool asks_to_try_again(int status);
 // Whether its caller cannot know what it has done, or is told to try again. GraphQL says that with
 // the status 200.
 bool has_failed(const calls::Call& call, const Delivery& delivery);

@@ -220,7 +220,15 @@ class Loader {
 
 }  // namespace
 
-Node::Ptr load_document(Reading& reading) { return Loader(reading).load(); }
+Node::Ptr load_document(Reading& reading) {
+  Node::Ptr document = Loader(reading).load();
+  reading.public_names.insert(reading.project.written_name);
+  const Value services = Value(reading, *document, "")["services"];
+  for (const auto& [name, keys] : services.node.members) {
+    reading.public_names.insert(name->text);
+  }
+  return document;
+}
 
 bool is_in_profile(const Value& service) {
   const std::vector<Value> profiles = service["profiles"].items();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "traces/calls/bytes.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -43,12 +44,77 @@ void read_networks(const Value& networks, Service& service) {
   }
 }
 
+void add_host(const Value& place, const std::string& name, std::string address, Service& service) {
+  std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
+  boost::system::error_code error;
+  boost::asio::ip::make_address(address, error);
+  if (!error && !name.empty() && name.find_first_of(" \t\r\n#") == std::string::npos) {
+    service.program.more_hosts += address + " " + name + "\n";
+  } else {  // such as host-gateway, because the simulation has no host
+    place.reading.project.add_note(place.node.place +
+                                   ": this entry of extra_hosts is ignored; expected a name and "
+                                   "an IP address");
+  }
+}
+
+// A list of NAME=ADDRESS or NAME:ADDRESS, or a map.
+void read_extra_hosts(const Value& hosts, Service& service) {
+  for (const Value& member : hosts.is_map() ? hosts.members() : std::vector<Value>()) {
+    for (const Value& address : member.items()) {
+      add_host(address, member.key, address.text_or(""), service);
+    }
+  }
+  for (const Value& item : hosts.is_map() ? std::vector<Value>() : hosts.items()) {
+    const std::string text = item.text_or("");
+    const std::size_t sign = text.find_first_of("=:");
+    add_host(item, text.substr(0, sign), text.substr(sign + 1), service);
+  }
+}
+
+void read_network_mode(const Value& mode, Service& service) {
+  service.is_in_host_network = mode && service.role != Role::server && mode.text() == "host";
+  if (service.is_in_host_network) {
+    service.program.more_hosts += "127.0.0.1 host.docker.internal\n";
+  } else if (mode) {
+    mode.reading.ignored.insert("network_mode");
+  }
+}
+
+// All machines are in one network, so a name cannot stand for two services.
+void add_link(const Value& link, Project& project) {
+  const Words parts = split_at(':', link.text_or(""));
+  const auto target =
+      std::ranges::find(project.services, parts.empty() ? "" : parts.front(), &Service::name);
+  const auto has_alias = [&](const Service& it) {
+    return std::ranges::count(it.aliases, parts.back()) != 0;
+  };
+  if (target == project.services.end() || has_alias(*target)) {
+    return;
+  }
+  if (std::ranges::any_of(project.services, has_alias)) {
+    project.add_note(link.node.place +
+                     ": this link is ignored, because another service has its name");
+  } else {
+    target->aliases.push_back(parts.back());
+  }
+}
+
+std::string docker_name_of_network(const std::string& key, const Value& networks,
+                                   const std::string& project) {
+  const Value network = networks.is_map() ? networks[key] : networks;
+  if (networks.is_map() && network.is_map() && (network["name"] || network["external"])) {
+    return network["name"].text_or(key);
+  }
+  return project + "_" + key;
+}
+
 }  // namespace
 
 void read_machines(const Value& keys, Service& service) {
   const Value deploy = keys["deploy"];
-  deploy.allow({"replicas"}, {"mode", "resources", "placement", "labels", "restart_policy",
-                              "update_config", "rollback_config", "endpoint_mode"});
+  deploy.allow({"replicas", "restart_policy"},
+               {"mode", "resources", "placement", "labels", "update_config", "rollback_config",
+                "endpoint_mode"});
   const Value replicas = deploy["replicas"] ? deploy["replicas"] : keys["scale"];
   const std::uint64_t count = replicas ? replicas.number(0, kMostMachines) : 1;
   for (std::uint64_t i = 1; i <= count; ++i) {
@@ -61,17 +127,34 @@ void read_machines(const Value& keys, Service& service) {
     }
   }
   read_networks(keys["networks"], service);
+  read_extra_hosts(keys["extra_hosts"], service);
+  read_network_mode(keys["network_mode"], service);
 }
 
-std::string first_port_of(const Value& keys) {
-  const std::vector<Value> ports = keys[keys["ports"] ? "ports" : "expose"].items();
-  if (ports.empty()) {
-    return {};
+void read_links(const Value& services) {
+  Project& project = services.reading.project;
+  for (const Service& service : project.services) {
+    for (const Value& link : services[service.name]["links"].items()) {
+      services.reading.attempt([&] { add_link(link, project); });
+    }
   }
-  const std::string text =
-      (ports.front().is_map() ? ports.front()["target"] : ports.front()).text_or("");
-  const std::string inner = text.substr(text.rfind(':') + 1);
-  return inner.substr(0, inner.find_first_not_of("0123456789"));
+}
+
+void add_docker_names(const Value& top) {
+  Project& project = top.reading.project;
+  const std::string prefix = calls::lower_case(project.written_name);
+  for (Service& service : project.services) {
+    const Value own_name = top["services"][service.name]["container_name"];
+    for (std::size_t i = 0; i < service.machines.size(); ++i) {
+      const std::string container =
+          own_name.text_or(fmt::format("{}-{}-{}", prefix, service.name, i + 1));
+      Words& names = service.docker_names[service.machines[i]] = {container};
+      for (const std::string& key : service.networks) {
+        const std::string network = docker_name_of_network(key, top["networks"], prefix);
+        names.insert(names.end(), {service.name + "." + network, container + "." + network});
+      }
+    }
+  }
 }
 
 bool are_any_isolated(const Project& project) {

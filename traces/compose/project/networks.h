@@ -10,10 +10,10 @@ inline constexpr std::size_t kMostMachines = 64;
 // Errors: faults::InputError.
 void read_machines(const Value& keys, Service& service);
 
-// The first that `ports` or `expose` names in the container. Empty: there is none.
-std::string first_port_of(const Value& keys);
-
 // Call these when all services are read.
+void read_links(const Value& services);
+// Those of the containers, and each name with that of its network behind it.
+void add_docker_names(const Value& top);
 bool are_any_isolated(const Project& project);
 // The first bank gets the host names of Stripe's API that no service has.
 void add_provider_names(Project& project);

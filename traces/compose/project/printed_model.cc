@@ -184,10 +184,10 @@ std::string printed_model(const Words& files, const Variables::Lookup& outside) 
   try {
     const Node::Ptr document = load_document(reading);
     Json json = json_of_document(Value(reading, *document, ""));
-    redact(redactor_of(reading.secrets()), json);
+    redact(redactor_of(reading.hidden_secrets()), json);
     return json.dump(2, ' ', true, Json::error_handler_t::replace);
   } catch (const faults::InputError& error) {
-    throw faults::InputError(redactor_of(reading.secrets()).redacted(error.what()));
+    throw faults::InputError(redactor_of(reading.hidden_secrets()).redacted(error.what()));
   }
 }
 

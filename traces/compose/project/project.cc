@@ -7,6 +7,7 @@
 #include "traces/compose/project/dependencies.h"
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/networks.h"
+#include "traces/compose/project/ports.h"
 #include "traces/compose/project/row_checks.h"
 #include "traces/compose/project/service_keys.h"
 #include "traces/compose/project/service_reader.h"
@@ -31,14 +32,14 @@ class ProjectReader {
     try {
       read_file();
     } catch (const faults::InputError& error) {
-      throw faults::InputError(redactor_of(reading_.secrets()).redacted(error.what()));
+      throw faults::InputError(redactor_of(reading_.hidden_secrets()).redacted(error.what()));
     }
-    const std::vector<Secret> secrets = reading_.secrets();
+    const std::vector<Secret> secrets = reading_.hidden_secrets();
     project_.redactor = redactor_of(secrets);
     project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
     project_.stood_in.merge(reading_.variables.stood_in);
     project_.variables = reading_.variables.used;
-    reading_.attempt([&] { complete_row_checks(secrets, project_); });
+    reading_.attempt([&] { complete_row_checks(reading_.secrets(), project_); });
     std::ranges::transform(
         project_.problems, project_.problems.begin(),
         [this](const std::string& text) { return project_.redactor.redacted(text); });
@@ -61,6 +62,8 @@ class ProjectReader {
     for (const Value& keys : top["services"].members()) {
       reading_.attempt([&] { services.read(keys); });
     }
+    read_links(top["services"]);
+    read_needed_ports(top["services"]);
     if (options_.is_survey) {
       read_dependencies(top["services"]);
       return;
@@ -76,6 +79,20 @@ class ProjectReader {
     if (!project_.runs_as_first_format) {
       share_volumes(project_);
       add_provider_names(project_);
+      add_docker_names(top);
+    }
+  }
+
+  // Otherwise their variables would count as the project's.
+  void read_needed_ports(const Value& services) {
+    const bool are_published = std::ranges::any_of(project_.services, &Service::is_in_host_network);
+    for (Service& service : project_.services) {
+      if (options_.is_survey || are_published || service.has_outside_name()) {
+        service.ports = ports_of(services[service.name]);
+      }
+    }
+    if (are_published) {
+      reading_.ignored.erase("ports");
     }
   }
 
@@ -187,6 +204,23 @@ class ProjectReader {
 const images::Defaults& Service::defaults() const {
   static const images::Defaults kNone;
   return image ? image->defaults : kNone;
+}
+
+bool Service::has_outside_name() const {
+  return std::ranges::any_of(aliases, [this](const std::string& alias) {
+    return alias != name && alias.find('.') != std::string::npos;
+  });
+}
+
+bool Project::has_clients_with(Retries retries) const {
+  return std::ranges::any_of(services, [retries](const Service& it) {
+    return it.role == Role::client && it.retries == retries;
+  });
+}
+
+bool Project::has_only_own_retries() const {
+  return std::ranges::all_of(services,
+                             [](const Service& it) { return it.retries == Retries::own; });
 }
 
 void Project::add_note(const std::string& text) {

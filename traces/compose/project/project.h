@@ -18,6 +18,15 @@ using Kinds = std::vector<faults::Kind>;
 
 enum class Role { server, client, final };
 enum class Condition { started, healthy, completed };
+// Who tries again when a request of a client has failed (client_retries.h).
+enum class Retries : std::uint8_t { own, requests, restart, none };
+
+inline constexpr std::uint16_t kHttpsPort = 443;
+
+struct Port {
+  std::uint16_t inner = 0;
+  std::uint16_t published = 0;  // 0: none is named
+};
 
 struct HealthCheck {
   Words command;
@@ -49,6 +58,7 @@ struct TestCommand {
 
 struct Service {
   const images::Defaults& defaults() const;  // of its image; empty without one
+  bool has_outside_name() const;             // an alias such as api.example.com
 
   std::string name;
   std::string place;  // in the file
@@ -74,7 +84,10 @@ struct Service {
   Values sources = {};     // by the target of a named volume or a bind mount, what is mounted there
   std::set<std::string> networks = {};
   std::optional<boost::asio::ip::address_v4> address = {};
-  std::string port = {};  // only in a survey: see first_port_of()
+  std::vector<Port> ports = {};                    // only read if something needs them
+  std::map<std::string, Words> docker_names = {};  // further aliases, by machine
+  bool is_in_host_network = false;                 // only a client or a final service
+  Retries retries = Retries::own;
   std::vector<guests::Started::Command> post_start = {};
   std::vector<TestCommand> test_commands = {};
 };
@@ -104,6 +117,9 @@ struct MissingImage {
 struct Project {
   void add_note(const std::string& text);  // unless it has it
   bool has_row_checks() const { return !checks.empty() || !tables.empty(); }
+  bool has_clients_with(Retries retries) const;
+  // Whether all clients and final services retry by themselves, and so must succeed under faults.
+  bool has_only_own_retries() const;
 
   std::string name;
   std::string file;  // the first
@@ -117,8 +133,9 @@ struct Project {
   Kinds faults = {};
   std::optional<std::chrono::seconds> duration = {};
   std::chrono::seconds grace{300};
-  std::uint64_t seeds_per_boot = 100;   // that share one start-up
-  bool has_faults_in_start_up = false;  // then no seeds do
+  std::optional<std::chrono::seconds> date = {};  // null: simnet::kUsualDate
+  std::uint64_t seeds_per_boot = 100;             // that share one start-up
+  bool has_faults_in_start_up = false;            // then no seeds do
   std::optional<History> history = {};
   bool keeps_database_tls = false;
   std::vector<RowQuery> checks = {};

@@ -8,20 +8,18 @@ namespace compose {
 inline const Words kTopKeys{"services", "volumes", "name",    "version", "x-drawproof",
                             "networks", "secrets", "configs", "include"};
 inline const Words kServiceKeys{
-    "command",  "entrypoint",     "environment", "env_file",    "working_dir", "user",
-    "hostname", "container_name", "restart",     "healthcheck", "depends_on",  "deploy",
-    "scale",    "volumes",        "profiles",    "x-drawproof", "init",        "stop_signal",
-    "cap_add",  "cap_drop",       "group_add",   "image",       "build",       "networks",
-    "tmpfs",    "secrets",        "configs",     "post_start",  "extends"};
+    "command",     "entrypoint",     "environment", "env_file",    "working_dir", "user",
+    "hostname",    "container_name", "restart",     "healthcheck", "depends_on",  "deploy",
+    "scale",       "volumes",        "profiles",    "x-drawproof", "init",        "stop_signal",
+    "cap_add",     "cap_drop",       "group_add",   "image",       "build",       "networks",
+    "tmpfs",       "secrets",        "configs",     "post_start",  "extends",     "links",
+    "extra_hosts", "network_mode"};
 // They would change what runs.
 inline const Words kRefusedKeys{"volumes_from", "provider", "models"};
 inline const Words kIgnoredKeys{"pre_stop",
                                 "ports",
                                 "expose",
-                                "network_mode",
-                                "links",
                                 "external_links",
-                                "extra_hosts",
                                 "dns",
                                 "dns_opt",
                                 "dns_search",

@@ -1,6 +1,7 @@
 #include "traces/compose/project/service_reader.h"
 
 #include <algorithm>
+#include <array>
 
 #include "system/input/options.h"
 #include "traces/compose/project/caches.h"
@@ -51,6 +52,19 @@ void read_restart(const Value& restart, Service& service) {
   }
 }
 
+// As in Compose, it takes the place of `restart`.
+void read_restart_policy(const Value& policy, Service& service) {
+  using enum guests::Restart;
+  policy.allow({"condition", "max_attempts"}, {"delay", "window"});
+  constexpr std::array kByCondition{never, on_failure, always};
+  const Value condition = policy["condition"];
+  service.restart =
+      condition ? kByCondition.at(condition.choice({"none", "on-failure", "any"})) : always;
+  const std::uint64_t most =
+      policy["max_attempts"] ? policy["max_attempts"].number(0, UINT32_MAX) : 0;
+  service.most_restarts = most == 0 ? UINT64_MAX : most;
+}
+
 }  // namespace
 
 bool is_name_character(char c) {
@@ -77,8 +91,11 @@ void ServiceReader::read(const Value& keys) {
   reading_.attempt([&] { read_own_keys(keys["x-drawproof"], service); });
   reading_.attempt([&] { read_machines(keys, service); });
   reading_.attempt([&] { read_restart(keys["restart"], service); });
+  if (const Value deploy = keys["deploy"]; deploy.is_map() && deploy["restart_policy"]) {
+    reading_.attempt([&] { read_restart_policy(deploy["restart_policy"], service); });
+  }
   if (reading_.is_survey) {
-    reading_.attempt([&] { service.port = first_port_of(keys); });
+    reading_.attempt([&] { service.image_name = keys["image"].text_or(""); });
   }
   const Service without_files = service;
   bool can_run = false;
@@ -105,10 +122,15 @@ void ServiceReader::read(const Value& keys) {
 }
 
 void ServiceReader::read_own_keys(const Value& own, Service& service) {
-  own.allow({"role", "faults", "builtin", "root"});
+  own.allow({"role", "faults", "builtin", "root", "retries"});
   service.role = own["role"] ? static_cast<Role>(own["role"].choice({"server", "client", "final"}))
                              : Role::server;
   service.is_bank = own["builtin"] && own["builtin"].choice({"bank"}) == 0;
+  if (service.role != Role::server) {
+    service.retries = read_retries(own["retries"], settings_.retries);
+  } else if (own["retries"]) {
+    own["retries"].fail("expected only for a service whose role is client or final");
+  }
   const Kinds& usual = settings_.faults;
   if (const Value given = own["faults"]) {
     service.faults = read_faults(given, usual.empty() ? usual_faults() : usual);

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "properties/linearizability/input_error.h"
+#include "traces/compose/project/date.h"
 #include "traces/compose/project/row_checks.h"
 
 namespace compose {
@@ -20,6 +21,9 @@ void read_times(const Value& keys, Project& project) {
   }
   if (keys["grace"]) {
     project.grace = whole_seconds(keys["grace"]);
+  }
+  if (keys["date"]) {
+    project.date = read_date(keys["date"]);
   }
   if (keys["longest_hold"]) {
     project.longest_hold = whole_seconds(keys["longest_hold"]);
@@ -115,6 +119,11 @@ Kinds read_faults(const Value& given, const Kinds& all) {
   return kinds;
 }
 
+Retries read_retries(const Value& given, Retries otherwise) {
+  return given ? static_cast<Retries>(given.choice({"own", "requests", "restart", "none"}))
+               : otherwise;
+}
+
 Words read_roots(const Value& given, Words otherwise) {
   Words roots;
   for (const Value& item : given.items()) {
@@ -136,15 +145,18 @@ void read_secret_names(const Value& keys) {
 }
 
 ServiceSettings read_settings(const Value& keys) {
-  keys.allow({"duration", "grace", "faults", "history", "root", "caches", "secrets", "not_secrets",
-              "seeds_per_boot", "faults_in_start_up", "longest_hold", "repeat_posts",
-              "never_repeat", "images", "database_tls", "checks", "tables", "rest"});
+  keys.allow(
+      {"duration",     "grace",        "faults",       "history",        "root",
+       "caches",       "secrets",      "not_secrets",  "seeds_per_boot", "faults_in_start_up",
+       "longest_hold", "repeat_posts", "never_repeat", "images",         "database_tls",
+       "checks",       "tables",       "rest",         "date",           "retries"});
   Project& project = keys.reading.project;
   ServiceSettings settings;
   read_secret_names(keys);
   if (keys["caches"]) {
     read_caches(keys["caches"], settings);
   }
+  settings.retries = read_retries(keys["retries"], Retries::own);
   read_times(keys, project);
   read_repeats(keys, project);
   read_start_up(keys, project);

@@ -12,6 +12,7 @@ struct ServiceSettings {
   bool has_usual_caches = true;
   Words caches = {};
   Kinds faults = {};
+  Retries retries = Retries::own;
 };
 
 // The other settings go into the project.
@@ -22,6 +23,7 @@ void read_secret_names(const Value& keys);
 
 // For the keys that a service has too. `all`: what that word stands for.
 Kinds read_faults(const Value& given, const Kinds& all);
+Retries read_retries(const Value& given, Retries otherwise);
 Words read_roots(const Value& given, Words otherwise);
 
 }  // namespace compose

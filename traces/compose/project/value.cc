@@ -17,6 +17,14 @@ std::vector<Secret> Reading::secrets() const {
   return all;
 }
 
+std::vector<Secret> Reading::hidden_secrets() const {
+  std::vector<Secret> all = secrets();
+  std::erase_if(all, [this](const Secret& it) {
+    return !listed.secret.contains(it.variable) && public_names.contains(it.value);
+  });
+  return all;
+}
+
 void Reading::attempt(const std::function<void()>& read) {
   try {
     read();
@@ -48,7 +56,7 @@ void Value::fail(const std::string& what) const {
 void Value::expected(const std::string& what) const {
   const auto shown = [this] {
     const std::string value = text();  // first, since it may read a secret
-    return redactor_of(reading.secrets()).redacted(value).substr(0, 60);
+    return redactor_of(reading.hidden_secrets()).redacted(value).substr(0, 60);
   };
   fail("expected " + what + ", got " +
        (is_list()  ? "a list"

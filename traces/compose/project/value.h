@@ -15,10 +15,13 @@ struct Reading {
   std::set<std::string> ignored = {};  // keys
   SecretNames listed = {};
   std::vector<Secret> secrets_of_files = {};  // of the key `secrets`
+  std::set<std::string> public_names = {};    // of the project and its services
   bool is_survey = false;                     // as in ReadOptions
 
   // Those of the variables and files that were read so far.
   std::vector<Secret> secrets() const;
+  // Without those among `public_names`, because replacing such a value would give it away.
+  std::vector<Secret> hidden_secrets() const;
   // Calls `read`. For `drawproof init` (is_survey), a faults::InputError is caught and added to
   // Project::problems, which keeps the first 1,000.
   void attempt(const std::function<void()>& read);

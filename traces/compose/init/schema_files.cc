@@ -1,13 +1,13 @@
-#include "traces/compose/project/schema_files.h"
+#include "traces/compose/init/schema_files.h"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <fstream>
 #include <map>
 
 #include "traces/calls/bytes.h"
 #include "traces/calls/sql_tokens.h"
+#include "traces/compose/init/repository.h"
 
 namespace compose {
 namespace {
@@ -60,23 +60,11 @@ void add_created_tables(const std::string& text, CreatedTables& tables) {
 }  // namespace
 
 std::set<std::string> likely_tables(const std::filesystem::path& folder) {
-  namespace fs = std::filesystem;
-  constexpr std::size_t kMostEntries = 50'000;
   constexpr std::size_t kRead_bytes = std::size_t{4} << 20;  // of each file
   CreatedTables tables;
-  std::error_code error;
-  fs::recursive_directory_iterator entry(folder.empty() ? "." : folder,
-                                         fs::directory_options::skip_permission_denied, error);
-  for (std::size_t count = 0; !error && entry != fs::end(entry) && count < kMostEntries;
-       entry.increment(error), ++count) {
-    const std::string name = entry->path().filename();
-    if (name.starts_with('.') || name == "node_modules" || name == "vendor" || name == "venv") {
-      entry.disable_recursion_pending();
-    } else if (std::error_code ignored;
-               (name.ends_with(".sql") || name == "schema.rb") && entry->is_regular_file(ignored)) {
-      std::string text(std::min<std::uintmax_t>(entry->file_size(ignored), kRead_bytes), '\0');
-      std::ifstream(entry->path(), std::ios::binary).read(text.data(), std::ssize(text));
-      add_created_tables(text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0), tables);
+  for (const std::filesystem::path& file : own_files_in(folder)) {
+    if (file.extension() == ".sql" || file.filename() == "schema.rb") {
+      add_created_tables(beginning_of(folder / file, kRead_bytes), tables);
     }
   }
   std::set<std::string> likely;

@@ -1,4 +1,4 @@
-#include "traces/compose/bank_access.h"
+#include "traces/compose/tls_access.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -10,7 +10,6 @@
 namespace compose {
 namespace {
 
-constexpr std::uint16_t kHttpsPort = 443;
 constexpr std::string_view kForNode = "NODE_EXTRA_CA_CERTS=";
 
 std::uint16_t port_of_bank(const Words& options) {
@@ -77,24 +76,48 @@ std::string trust_in_node(guests::Program& program, const std::string& own_file)
 
 }  // namespace
 
-void BankAccess::add(const Service& bank, simnet::HostId host) {
-  Words names = bank.machines;
-  names.insert(names.end(), bank.aliases.begin(), bank.aliases.end());
+void TlsAccess::add(const Service& service, simnet::Host& host) {
+  Words names = service.machines;
+  names.insert(names.end(), service.aliases.begin(), service.aliases.end());
   std::erase_if(names, std::not_fn(is_host_name));
-  banks_.try_emplace(host, names, port_of_bank(bank.program.arguments));
+  Server server{.host = host, .terminator = tls::Terminator(names), .named_port = std::nullopt};
+  if (service.is_bank) {
+    server.named_port = port_of_bank(service.program.arguments);
+  } else if (std::ranges::count(service.ports, kHttpsPort, &Port::inner) != 0) {
+    return;
+  } else if (!service.ports.empty()) {
+    server.named_port = service.ports.front().inner;
+  }
+  servers_.try_emplace(host.id(), std::move(server));
 }
 
-void BankAccess::connect(guests::Program& program) const {
-  if (banks_.empty()) {
+// A service that listens at the port of HTTPS has TLS of its own. While it is down, the ports count
+// at which it has listened before.
+std::unique_ptr<guests::Tunnel> TlsAccess::tunnel_to(simnet::HostId peer, std::uint16_t port) {
+  const auto found = servers_.find(peer);
+  if (port != kHttpsPort || found == servers_.end()) {
+    return nullptr;
+  }
+  Server& server = found->second;
+  std::set<std::uint16_t>& seen = server.seen_ports;
+  std::ranges::copy(server.host.tcp().open_ports(), std::inserter(seen, seen.end()));
+  if (seen.contains(kHttpsPort) && server.named_port != kHttpsPort) {
+    return nullptr;
+  }
+  if (server.named_port) {
+    return server.terminator.open(*server.named_port);
+  }
+  return seen.empty() ? nullptr : server.terminator.open(*seen.begin());
+}
+
+void TlsAccess::connect(guests::Program& program) {
+  if (servers_.empty()) {
     return;
   }
   const std::string own_file = "/etc/ssl/certs/" + tls::authority_file_name();
   program.files[own_file] = tls::authority_in_pem();
   program.content_of = std::bind_front(with_authority, trust_in_node(program, own_file));
-  program.tunnel_to = [this](simnet::HostId peer, std::uint16_t port) {
-    const auto bank = banks_.find(peer);
-    return port == kHttpsPort && bank != banks_.end() ? bank->second.open() : nullptr;
-  };
+  program.tunnel_to = std::bind_front(&TlsAccess::tunnel_to, this);
 }
 
 }  // namespace compose
