@@ -77,6 +77,19 @@ void put_after_seen_writes(const Schedule& schedule, Scheduled& refused) {
   }
 }
 
+// A server may refuse a request because a copy or an earlier try of it is under way. No serial run
+// would, and the client would then go on where it has given up.
+bool is_refused_for_its_twin(const Schedule& schedule, std::size_t place) {
+  const Scheduled& own = schedule[place];
+  const auto is_twin_under_way = [&](const Scheduled& other) {
+    const bool is_twin = other.original == place || (other.name.caller == own.name.caller &&
+                                                     other.name.exact == own.name.exact);
+    return is_twin && other.has_failed && other.has_written && other.sent_us <= own.ended_us &&
+           own.sent_us <= other.last_write_us;
+  };
+  return own.is_refused && !own.has_written && std::ranges::any_of(schedule, is_twin_under_way);
+}
+
 std::int64_t end_of(const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); }
 
 // The requests that may write, in groups that do not overlap each other.
@@ -197,7 +210,9 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
       note_job(schedule, at_us);
     }
   }
-  for (Scheduled& request : schedule) {
+  for (std::size_t place = 0; place < schedule.size(); ++place) {
+    Scheduled& request = schedule[place];
+    request.has_failed = request.has_failed || is_refused_for_its_twin(schedule, place);
     request.effect_us = request.has_written ? request.last_write_us : request.effect_us;
     request.takes_effect = !request.has_failed || request.has_written;
   }
