@@ -102,7 +102,7 @@ void Parameters::allow(std::string_view names) const {
     }
     constexpr std::size_t kLongestName = 200;
     if (tolerates_unknown_ && name.size() <= kLongestName && !moves_money(name, value) &&
-        !is_misspelt(name, known)) {
+        !is_malformed(name, known)) {
       tolerated_.insert(name);
       continue;
     }

@@ -42,7 +42,8 @@ Answer Account::create_session(Json /*none*/, const Parameters& given) {
         std::min<std::int64_t>(INT32_MAX, amount + item.at("amount_total").get<std::int64_t>());
   }
   // A form within the shop's own page has one address for the way back.
-  const std::string ui_mode = given.text("ui_mode");
+  const std::string ui_mode =
+      given.choice("ui_mode", "hosted hosted_page embedded embedded_page custom elements");
   const bool is_embedded = !ui_mode.empty() && !ui_mode.starts_with("hosted");
   if (!is_embedded) {
     given.required("success_url");

@@ -50,6 +50,24 @@ bool is_one_edit_apart(std::string_view a, std::string_view b) {
          (is_swap && a.substr(2) == b.substr(2));
 }
 
+// "a[0][b]" has the parts a, an empty one for any index, and b.
+std::vector<std::string> parts_of(std::string_view name) {
+  std::vector<std::string> parts(1);
+  for (const char c : name) {
+    if (c == '[') {
+      parts.emplace_back();
+    } else if (c != ']') {
+      parts.back() += c;
+    }
+  }
+  for (std::string& part : parts) {
+    if (part.find_first_not_of("0123456789") == std::string::npos) {
+      part.clear();
+    }
+  }
+  return parts;
+}
+
 }  // namespace
 
 bool moves_money(std::string_view name, std::string_view value) {
@@ -65,13 +83,24 @@ bool moves_money(std::string_view name, std::string_view value) {
   });
 }
 
-bool is_misspelt(std::string_view name, const std::vector<std::string>& known) {
-  const auto first_word = [](std::string_view it) { return it.substr(0, it.find('[')); };
-  const auto is_near = [&](const std::string& it) {
-    return is_one_edit_apart(first_word(name), first_word(it));
-  };
-  return std::ranges::count(known, first_word(name), first_word) == 0 &&
-         std::ranges::any_of(known, is_near);
+// Only those of `known` count that have the most parts in common with it.
+bool is_malformed(std::string_view name, const std::vector<std::string>& known) {
+  const std::vector<std::string> own = parts_of(name);
+  std::ptrdiff_t most_in_common = 0;
+  bool is_wrong = own.front().empty();
+  for (const std::string& pattern : known) {
+    const std::vector<std::string> other = parts_of(pattern);
+    const auto [at_own, at_other] = std::ranges::mismatch(own, other);
+    const std::ptrdiff_t in_common = at_own - own.begin();
+    if (in_common < most_in_common) {
+      continue;
+    }
+    is_wrong = (is_wrong && in_common == most_in_common) || at_own == own.end() ||
+               at_other == other.end() || at_own->empty() || at_other->empty() ||
+               is_one_edit_apart(*at_own, *at_other);
+    most_in_common = in_common;
+  }
+  return is_wrong;
 }
 
 }  // namespace bank

@@ -112,12 +112,13 @@ TEST_F(Provider, ItStoresHarmlessParametersAndRefusesThoseThatMoveMoney) {
       "grep -oE 'checkout.session\"|parameter_unknown' | head -n 1 | sed \"s/^/$2 /\"; }\n"
       "session automatic_tax[enabled]=false one; session automatic_tax[enabled]=true two\n"
       "session line_items[0][tax_rates][0]=txr_1 three; session metdata[order]=7 four\n"
+      "session line_items[0][quantiy]=2 five; session payment_intent_data[0]=x six\n"
       "api 'refunds?status=failed' | grep -o 'unknown parameter: status'");
-  expect_calm(
-      0, {"have no effect: automatic_tax[enabled], radar_options[session], status",
-          R"("application_fee_amount":100)", R"("status":"requires_payment_method")",
-          R"("radar_options":{"session":"s"})", "one checkout.session", "two parameter_unknown",
-          "three parameter_unknown", "four parameter_unknown", "unknown parameter: status"});
+  expect_calm(0, {"have no effect: automatic_tax[enabled], radar_options[session], status",
+                  R"("application_fee_amount":100)", R"("status":"requires_payment_method")",
+                  R"("radar_options":{"session":"s"})", "one checkout.session",
+                  "two parameter_unknown", "three parameter_unknown", "four parameter_unknown",
+                  "five parameter_unknown", "six parameter_unknown", "unknown parameter: status"});
 }
 
 TEST_F(Provider, AManualConfirmationIsRepeatedByTheShop) {
