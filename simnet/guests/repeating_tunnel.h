@@ -2,7 +2,6 @@
 // on which the answer comes late.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -17,15 +16,14 @@ class RepeatingTunnel : public Tunnel {
     open,
     refused,  // it has failed before it was made
     ended,
-    silent  // nothing has been sent or received for kPatience
+    silent  // nothing has been sent or received for patience()
   };
   struct Repeat {
     simnet::Duration pause;
     std::string to_peer;
   };
 
-  static constexpr std::chrono::seconds kPatience{15};
-
+  virtual simnet::Duration patience() const = 0;
   // Asked after each change, when it has got all that has arrived. Null: the connection stays as it
   // is. Otherwise it is closed, and the next one is made after the pause.
   virtual std::optional<Repeat> repeat(Connection connection) = 0;

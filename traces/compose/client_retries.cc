@@ -14,7 +14,7 @@ using std::chrono::seconds;
 constexpr int kMostRepeats = 8;
 // A pool may have this many connections that have died, and each of them fails one request.
 constexpr int kMostRepeatsOfACheck = 30;
-constexpr int kMostRepeatsAtStart = 120;
+constexpr int kMostWaitsForStart = 120;
 constexpr std::uint64_t kMostRestarts = 3;
 
 // A retry may repair what a failed request has left half done, and so hide what happens to a user
@@ -24,13 +24,6 @@ bool do_clients_leave(std::uint64_t seed) { return seed % 3 == 2; }
 bool has_faults_of_its_own(const Service& service) {
   const auto is_option = [](const std::string& it) { return it.starts_with("--faults"); };
   return service.is_bank && std::ranges::any_of(service.program.arguments, is_option);
-}
-
-// A proxy answers 502 or 503 while the server behind it starts.
-bool looks_like_a_start(const Repeater::Failure& failure) {
-  constexpr int kBadGateway = 502;
-  constexpr int kUnavailable = 503;
-  return !failure.request || failure.status == kBadGateway || failure.status == kUnavailable;
 }
 
 bool is_idempotent(const calls::Request& request) {
@@ -81,20 +74,38 @@ bool ClientRetries::may_repeat(const Replica& replica, const calls::Request& req
          (project_.repeats_posts.value_or(true) || is_idempotent(request));
 }
 
-std::optional<simnet::Duration> ClientRetries::pause_after(const Replica& replica,
-                                                           simnet::HostId peer,
-                                                           const Repeater::Failure& failure) {
+// A proxy answers 502 or 503 while the server behind it starts. After a fault that is an ordinary
+// failure. A serial run does not know when the faults of the judged run began, so there the start
+// lasts until the server has answered anybody.
+bool ClientRetries::awaits_start(const Replica& replica, simnet::HostId peer,
+                                 const Repeater::Failure& failure) const {
+  constexpr int kBadGateway = 502;
+  constexpr int kUnavailable = 503;
+  if (answered_.contains({replica.host->id(), peer}) ||
+      failure.waits_for_start >= kMostWaitsForStart) {
+    return false;
+  }
+  const bool has_answered_anybody =
+      std::ranges::any_of(answered_, [peer](const auto& it) { return it.second == peer; });
+  const bool is_early =
+      circumstances_().is_serial_run ? !has_answered_anybody : run_.is_before_faults();
+  return !failure.request ||
+         (is_early && (failure.status == kBadGateway || failure.status == kUnavailable));
+}
+
+std::optional<Repeater::Pause> ClientRetries::pause_after(const Replica& replica,
+                                                          simnet::HostId peer,
+                                                          const Repeater::Failure& failure) {
   if (failure.request && !may_repeat(replica, *failure.request)) {
     return std::nullopt;
   }
-  const int earlier = failure.earlier_failures;
   const bool is_check = replica.service.role == Role::final;
-  const bool repeats = is_check || (replica.service.retries == Retries::requests &&
-                                    !do_clients_leave(circumstances_().seed));
-  const bool awaits_start = !answered_.contains({replica.host->id(), peer}) &&
-                            looks_like_a_start(failure) && earlier < kMostRepeatsAtStart;
-  const int most = is_check ? kMostRepeatsOfACheck : kMostRepeats;
-  if (!awaits_start && !(repeats && earlier < most && may_have_met_a_fault())) {
+  const bool repeats = is_check ? failure.repeats < kMostRepeatsOfACheck && !failure.is_silence
+                                : failure.repeats < kMostRepeats &&
+                                      replica.service.retries == Retries::requests &&
+                                      !do_clients_leave(circumstances_().seed);
+  const bool waits = awaits_start(replica, peer, failure);
+  if (!waits && !(repeats && may_have_met_a_fault())) {
     return std::nullopt;
   }
   if (failure.request) {
@@ -103,7 +114,8 @@ std::optional<simnet::Duration> ClientRetries::pause_after(const Replica& replic
     run_.tell(*replica.host, fmt::format("has got {}, so the simulator repeats {}", result,
                                          run_.cleaned(failure.request->operation)));
   }
-  return seconds(awaits_start || is_check ? 1 : 1 + earlier);
+  return Repeater::Pause{.length = seconds(waits || is_check ? 1 : 1 + failure.repeats),
+                         .waits_for_start = waits};
 }
 
 }  // namespace compose

@@ -34,8 +34,10 @@ class ClientRetries {
  private:
   bool may_have_met_a_fault() const;
   bool may_repeat(const Replica& replica, const calls::Request& request) const;
-  std::optional<simnet::Duration> pause_after(const Replica& replica, simnet::HostId peer,
-                                              const Repeater::Failure& failure);
+  bool awaits_start(const Replica& replica, simnet::HostId peer,
+                    const Repeater::Failure& failure) const;
+  std::optional<Repeater::Pause> pause_after(const Replica& replica, simnet::HostId peer,
+                                             const Repeater::Failure& failure);
 
   trial::Run& run_;
   const Project& project_;

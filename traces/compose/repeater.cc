@@ -46,7 +46,7 @@ guests::Tunnel::Output Repeater::from_guest(std::string_view bytes) {
       inner_ ? inner_->from_guest(bytes) : Output{.to_guest = {}, .to_peer = std::string(bytes)};
   if (!output.to_peer.empty() && std::exchange(is_answered_, false)) {
     request_.clear();
-    failures_ = 0;
+    repeats_ = waits_for_start_ = silences_ = 0;
   }
   if (request_.size() <= kLongestRequest_bytes) {
     request_ += output.to_peer;
@@ -70,7 +70,7 @@ std::string Repeater::from_peer(std::string_view bytes) {
   int status = 0;
   std::from_chars(&answer_[kStatusBegins], &answer_[kStatusEnds], status);
   if (asks_to_try_again(status)) {
-    note_failure(status, false);
+    note_failure(status, Connection::open);
   }
   return pause_ ? "" : give_answer();
 }
@@ -84,7 +84,7 @@ std::string Repeater::give_answer() {
 }
 
 std::string Repeater::peer_ends() {
-  note_failure(0, false);
+  note_failure(0, Connection::ended);
   if (pause_) {
     return {};
   }
@@ -92,31 +92,41 @@ std::string Repeater::peer_ends() {
   return inner_ ? rest + inner_->peer_ends() : rest;
 }
 
-void Repeater::note_failure(int status, bool is_refused) {
+void Repeater::note_failure(int status, Connection connection) {
   if (pause_ || is_answered_ || has_guest_ended_ || request_.size() > kLongestRequest_bytes) {
     return;
   }
-  const Failure failure{
-      .request = only_request_in(request_), .status = status, .earlier_failures = failures_};
-  if (failure.request || (is_refused && request_.empty())) {
+  const Failure failure{.request = only_request_in(request_),
+                        .status = status,
+                        .is_silence = connection == Connection::silent,
+                        .repeats = repeats_,
+                        .waits_for_start = waits_for_start_};
+  if (failure.request || (connection == Connection::refused && request_.empty())) {
     pause_ = policy_.pause_after(failure);
   }
 }
 
+// It doubles, so that a request which is always slow gets its answer in the end.
+simnet::Duration Repeater::patience() const {
+  constexpr std::chrono::seconds kAtFirst{15};
+  return kAtFirst * (1 << silences_);
+}
+
 std::optional<guests::RepeatingTunnel::Repeat> Repeater::repeat(Connection connection) {
   if (connection != Connection::open) {
-    note_failure(0, connection == Connection::refused);
+    note_failure(0, connection);
   }
-  const std::optional<simnet::Duration> pause = std::exchange(pause_, std::nullopt);
+  const std::optional<Pause> pause = std::exchange(pause_, std::nullopt);
   if (!pause) {
     // The guest has seen this end, so the decision is final.
     has_guest_ended_ =
         has_guest_ended_ || connection == Connection::ended || connection == Connection::refused;
     return std::nullopt;
   }
-  ++failures_;
+  ++(pause->waits_for_start ? waits_for_start_ : repeats_);
+  silences_ += connection == Connection::silent ? 1 : 0;
   answer_.clear();
-  return Repeat{.pause = *pause, .to_peer = request_};
+  return Repeat{.pause = pause->length, .to_peer = request_};
 }
 
 }  // namespace compose

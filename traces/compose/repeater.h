@@ -18,11 +18,18 @@ class Repeater final : public guests::RepeatingTunnel {
   struct Failure {
     std::optional<calls::Request> request;  // null: the connection was refused
     int status = 0;                         // 0: there is no answer
-    int earlier_failures = 0;               // of the same request
+    bool is_silence = false;                // the answer may yet come
+    // What this request has had so far.
+    int repeats = 0;
+    int waits_for_start = 0;
+  };
+  struct Pause {
+    simnet::Duration length;
+    bool waits_for_start = false;  // of the server, which does not count as a repeat
   };
   struct Policy {
     // The pause before the next try. Null: the client gets the failure.
-    std::function<std::optional<simnet::Duration>(const Failure&)> pause_after;
+    std::function<std::optional<Pause>(const Failure&)> pause_after;
     std::function<void()> on_answer;  // for each that the client gets
   };
 
@@ -34,11 +41,12 @@ class Repeater final : public guests::RepeatingTunnel {
   Output from_guest(std::string_view bytes) override;
   std::string from_peer(std::string_view bytes) override;
   std::string peer_ends() override;
+  simnet::Duration patience() const override;
   std::optional<Repeat> repeat(Connection connection) override;
   void guest_ends() override { has_guest_ended_ = true; }
 
  private:
-  void note_failure(int status, bool is_refused);
+  void note_failure(int status, Connection connection);
   std::string give_answer();
 
   const std::unique_ptr<guests::Tunnel> inner_;
@@ -46,8 +54,10 @@ class Repeater final : public guests::RepeatingTunnel {
   const Policy policy_;
   std::string request_;  // all that was sent since the last answer began
   std::string answer_;   // its first bytes, until they show its status
-  int failures_ = 0;
-  std::optional<simnet::Duration> pause_;  // a repeat is due
+  int repeats_ = 0;
+  int waits_for_start_ = 0;
+  int silences_ = 0;
+  std::optional<Pause> pause_;  // a repeat is due
   bool is_answered_ = false;
   bool has_guest_ended_ = false;
 };

@@ -24,6 +24,7 @@ struct Replica {
   std::optional<int> code = {};         // it has ended for good
   std::optional<Failure> failure = {};  // its latest end with another code than 0
   simnet::Time failed_at = {};
+  bool has_given_up = false;  // as a client may after a fault, so nobody waits for it any more
   // Of the present start of its machine.
   std::weak_ptr<std::shared_ptr<guests::Started>> guest = {};
   LastLines lines = {};

@@ -180,6 +180,7 @@ void Scene::stop_excused_clients() {
       run_.tell(*replica.host, "is stopped, because it still runs long after the faults");
       replica.is_asked_to_end = true;
       replica.host->exit();
+      replica.has_given_up = true;
       end_for_good(replica, 128);
       order_.update_soon();
     };
@@ -340,6 +341,7 @@ void Scene::on_ended(Replica& replica, int code) {
   if (code != 0 && replica.failure) {
     const Failure& failure = *replica.failure;
     if (retries_.is_excused(replica)) {
+      replica.has_given_up = true;
       run_.tell(*replica.host, "gives up, which is no failure after a fault");
     } else if (service.role != Role::server || service.is_bank) {
       report(service.name + " must succeed", with_causes(failure, run_, replicas_));

@@ -44,7 +44,7 @@ void StartOrder::check_health(Replica& replica) {
 std::string StartOrder::obstacle(Replica& replica, Condition condition) {
   const std::string& name = replica.host->name();
   if (condition == Condition::completed) {
-    return replica.code == 0 ? "" : name + " to end with code 0";
+    return replica.code == 0 || replica.has_given_up ? "" : name + " to end with code 0";
   }
   if (replica.starts == 0) {
     return name + " to start";

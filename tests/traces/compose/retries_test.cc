@@ -24,7 +24,7 @@ class Shop(http.server.BaseHTTPRequestHandler):
     do_POST = do_GET
     def log_message(self, *ignored): pass
 http.server.ThreadingHTTPServer(("", 80), Shop).serve_forever())");
-    add("shop", "sleep 2; exec /usr/bin/python3 -S /app/shop.py", keys);
+    add("shop", "sleep 12; exec /usr/bin/python3 -S /app/shop.py", keys);
   }
   void buyer(const std::string& settings) {
     top_ = "x-drawproof: {duration: 60s, " + settings + "}\n";
@@ -83,6 +83,37 @@ TEST_F(Retries, AClientGivesUpWhereNothingMayBeRepeated) {
   }
 }
 
+TEST_F(Retries, ItLeavesAfterA503ThatAFaultHasCaused) {
+  shop();
+  buyer("retries: none");
+  add("next", "echo next runs",
+      "depends_on: {buyer: {condition: service_completed_successfully}}, "
+      "x-drawproof: {role: final}");
+  const Ended ended = expect_with(R"("effect": "error", "status": 503, "for_ms": 1000)", 0,
+                                  {"gives up", "next runs"});
+  EXPECT_FALSE(has(ended.out, "request 2"));
+}
+
+TEST_F(Retries, ASlowRequestGetsItsAnswer) {
+  shop("status = 200; __import__('time').sleep(20 if count > 1 else 0)");
+  buyer("retries: requests");
+  add("audit", "curl -sSf http://shop/count", "x-drawproof: {role: final}");
+  EXPECT_FALSE(has(expect_with(kLost, 0, {"bought", "request 4: GET"}).out, "repeats GET"));
+}
+
+TEST_F(Retries, AllBytesArriveBeforeTheClose) {
+  folder_.write("sink.py", R"(import socket, time
+connection, _ = socket.create_server(("", 9)).accept()
+time.sleep(1)
+print("got", len(connection.makefile("rb").read()), flush=True))");
+  folder_.write("send.py", R"(import socket
+socket.create_connection(("sink", 9)).sendall(b"x" * 260777))");
+  top_ = "x-drawproof: {retries: requests}\n";
+  add("sink", "exec /usr/bin/python3 -S /app/sink.py");
+  client("sender", "exec /usr/bin/python3 -S /app/send.py");
+  expect_calm(0, {"got 260777"});
+}
+
 TEST_F(Retries, AClientMayRunAgain) {
   shop();
   buyer("retries: restart");
@@ -91,7 +122,7 @@ TEST_F(Retries, AClientMayRunAgain) {
 
 TEST_F(Retries, AClientThatWaitsForEverIsStopped) {
   shop("status = 200; count > 1 and __import__('time').sleep(9999)");
-  top_ = "x-drawproof: {duration: 10s, retries: restart}\n";
+  top_ = "x-drawproof: {duration: 20s, retries: restart}\n";
   client("buyer", "curl -sSf -d seat=7 http://shop/buy");
   expect_with(kLost, 0, {"is stopped", "buyer still ran long after the faults"});
 }

@@ -67,6 +67,12 @@ TEST_F(Surroundings, ARestartPolicyTakesThePlaceOfRestart) {
   EXPECT_FALSE(has(ended.out, "start 4"));
 }
 
+TEST_F(Surroundings, KeysThatWereIgnoredStopNoProject) {
+  add("db", "sleep 9", "deploy: {restart_policy: {condition: unless-stopped}}");
+  add("a", "true", "extra_hosts: ['db:192.0.2.7', 'h:${NOT_SET:?}'], x-drawproof: {role: client}");
+  expect_calm(0, {"because it names a service", "extra_hosts is ignored: "});
+}
+
 TEST_F(Surroundings, AServiceStandsInForAnOutsideHostUnderTls) {
   add("paypal", "exec /usr/bin/python3 -S -m http.server -d /app 8080",
       "networks: {default: {aliases: [api-m.paypal.com]}}");

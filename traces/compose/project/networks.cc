@@ -44,11 +44,23 @@ void read_networks(const Value& networks, Service& service) {
   }
 }
 
+// Earlier releases have ignored these keys, so one that cannot be read must not stop a project.
+void read_or_note(const Value& value, const std::function<void()>& read) {
+  try {
+    read();
+  } catch (const faults::InputError& error) {
+    value.reading.project.add_note(fmt::format("{} is ignored: {}", value.key, error.what()));
+  }
+}
+
 void add_host(const Value& place, const std::string& name, std::string address, Service& service) {
   std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
   boost::system::error_code error;
   boost::asio::ip::make_address(address, error);
-  if (!error && !name.empty() && name.find_first_of(" \t\r\n#") == std::string::npos) {
+  if (place.reading.public_names.contains(name) && name != place.reading.project.written_name) {
+    place.reading.project.add_note(
+        place.node.place + ": this entry of extra_hosts is ignored, because it names a service");
+  } else if (!error && !name.empty() && name.find_first_of(" \t\r\n#") == std::string::npos) {
     service.program.more_hosts += address + " " + name + "\n";
   } else {  // such as host-gateway, because the simulation has no host
     place.reading.project.add_note(place.node.place +
@@ -127,15 +139,15 @@ void read_machines(const Value& keys, Service& service) {
     }
   }
   read_networks(keys["networks"], service);
-  read_extra_hosts(keys["extra_hosts"], service);
-  read_network_mode(keys["network_mode"], service);
+  read_or_note(keys["extra_hosts"], [&] { read_extra_hosts(keys["extra_hosts"], service); });
+  read_or_note(keys["network_mode"], [&] { read_network_mode(keys["network_mode"], service); });
 }
 
 void read_links(const Value& services) {
   Project& project = services.reading.project;
   for (const Service& service : project.services) {
     for (const Value& link : services[service.name]["links"].items()) {
-      services.reading.attempt([&] { add_link(link, project); });
+      read_or_note(link, [&] { add_link(link, project); });
     }
   }
 }

@@ -52,14 +52,15 @@ void read_restart(const Value& restart, Service& service) {
   }
 }
 
-// As in Compose, it takes the place of `restart`.
+// As in Compose, its condition takes the place of `restart`.
 void read_restart_policy(const Value& policy, Service& service) {
   using enum guests::Restart;
   policy.allow({"condition", "max_attempts"}, {"delay", "window"});
-  constexpr std::array kByCondition{never, on_failure, always};
-  const Value condition = policy["condition"];
-  service.restart =
-      condition ? kByCondition.at(condition.choice({"none", "on-failure", "any"})) : always;
+  constexpr std::array kByCondition{never, on_failure, always, never, always, always};
+  if (const Value condition = policy["condition"]) {
+    service.restart = kByCondition.at(
+        condition.choice({"none", "on-failure", "any", "no", "always", "unless-stopped"}));
+  }
   const std::uint64_t most =
       policy["max_attempts"] ? policy["max_attempts"].number(0, UINT32_MAX) : 0;
   service.most_restarts = most == 0 ? UINT64_MAX : most;

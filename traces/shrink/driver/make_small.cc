@@ -27,7 +27,9 @@ void remove_needless_faults(const System& system, const Search& search, double s
   terminal::ProgressLine line(false);
   Experiments experiments(system, trace, budget, spent_s);
   const traces::Needed needed = traces::find_needed(trace, [&](const traces::Kept& faults) {
-    line.show(budget.spent_permille(), 1000, fmt::format("of the budget, {} runs", budget.runs()));
+    line.show(0, 0,
+              fmt::format("testing the faults: {} runs, {} % of the budget", budget.runs(),
+                          budget.spent_permille() / 10));
     return experiments(faults);
   });
   shrunk.runs += budget.runs();

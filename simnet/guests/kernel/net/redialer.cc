@@ -28,7 +28,7 @@ void Redialer::look_soon() {
   next_look_.set(machine_.now());
 }
 
-void Redialer::note_traffic() { patience_.set(machine_.after(RepeatingTunnel::kPatience)); }
+void Redialer::note_traffic() { patience_.set(machine_.after(tunnel_.patience())); }
 
 void Redialer::look(bool is_silent) {
   using enum RepeatingTunnel::Connection;

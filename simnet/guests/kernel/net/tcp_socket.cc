@@ -34,10 +34,13 @@ class TcpSocket final : public InternetSocket {
     if (end_) {
       const auto lingers = option<linger>(SOL_SOCKET, SO_LINGER);
       const bool resets = (lingers.l_onoff != 0 && lingers.l_linger == 0) || end_->available() > 0;
+      end_->watch(nullptr);
       if (!resets) {
         note_time_wait();
       }
-      end_->watch(nullptr);
+      if (!resets && tunnel_) {
+        tunnel_->flush_all(*end_);
+      }
       end_->close(resets);
     }
   }
@@ -111,8 +114,15 @@ class TcpSocket final : public InternetSocket {
     }
     const std::string_view part(from.bytes.data(),
                                 std::min(from.bytes.size(), simnet::kWrite_bytes));
+    const std::optional<Opening> opening =
+        !tunnel_ || redialer_ ? rewritten_opening(part) : std::nullopt;
+    if (opening && opening->to_peer.empty()) {
+      local_answer_ = opening->to_guest;
+      announce(POLLIN);
+      return std::ssize(part);
+    }
     if (tunnel_ && !end_->failed() && !writing_shut_) {
-      tunnel_->write(*end_, part);
+      tunnel_->write(*end_, opening ? opening->to_peer : part);
       if (redialer_) {
         redialer_->note_traffic();
         redialer_->look();
@@ -120,12 +130,6 @@ class TcpSocket final : public InternetSocket {
       if (tunnel_->has_unread()) {
         announce(POLLIN);
       }
-      return std::ssize(part);
-    }
-    const std::optional<Opening> opening = rewritten_opening(part);
-    if (opening && opening->to_peer.empty()) {
-      local_answer_ = opening->to_guest;
-      announce(POLLIN);
       return std::ssize(part);
     }
     simnet::error_code error;
@@ -138,7 +142,7 @@ class TcpSocket final : public InternetSocket {
     if (!end_ || is_redialing()) {
       return 0;
     }
-    return tunnel_ ? tunnel_->receive(*end_) : local_answer_.size() + end_->available();
+    return local_answer_.size() + (tunnel_ ? tunnel_->receive(*end_) : end_->available());
   }
   bool is_stream() const override { return true; }
 
@@ -194,6 +198,9 @@ class TcpSocket final : public InternetSocket {
     if (redialer_) {
       redialer_->look();
       tunnel_->guest_ends();
+    }
+    if (tunnel_ && end_ && writing) {
+      tunnel_->flush_all(*end_);
     }
     if (listens_) {
       listens_ = !reading;

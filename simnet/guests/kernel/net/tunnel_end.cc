@@ -24,7 +24,18 @@ void TunnelEnd::flush(simnet::TcpEnd& end) {
   }
 }
 
+void TunnelEnd::flush_all(simnet::TcpEnd& end) {
+  if (end.connected() && !end.failed()) {
+    flush(end);
+    end.pass_to_peer(std::exchange(to_peer_, {}));
+  }
+}
+
+// A guest that does not read must still hold up its peer.
 std::size_t TunnelEnd::receive(simnet::TcpEnd& end) {
+  if (to_guest_.size() >= simnet::kWindow_bytes) {
+    return to_guest_.size();
+  }
   lift_counter_ban();
   for (simnet::error_code error; !error && end.available() > 0;) {
     std::string bytes(end.available(), '\0');

@@ -21,6 +21,8 @@ class TunnelEnd {
   void write(simnet::TcpEnd& end, std::string_view bytes);
   // Call this when the connection has room again.
   void flush(simnet::TcpEnd& end);
+  // Sends the rest beyond the window. Call it before the guest's FIN, which must not overtake it.
+  void flush_all(simnet::TcpEnd& end);
   bool has_unread() const { return !to_guest_.empty(); }
   // Takes what has arrived, and returns how many bytes the guest can read.
   std::size_t receive(simnet::TcpEnd& end);
@@ -28,8 +30,9 @@ class TunnelEnd {
 
   bool repeats() const { return repeating_ != nullptr; }
   // Returns the pause before a new connection, whose bytes then wait for flush(). Null: none is
-  // wanted. REQUIRES: repeats(), also for guest_ends().
+  // wanted. REQUIRES: repeats(), also for the next two.
   std::optional<Duration> repeat(RepeatingTunnel::Connection connection);
+  Duration patience() const { return repeating_->patience(); }
   void guest_ends() { repeating_->guest_ends(); }
 
  private:
