@@ -314,7 +314,7 @@ const Module kModules[] = {
       "traces/compose/init", "properties/linearizability", "system/bank/command",
       "system/input"},
      {"CLI"}},
-    {"traces/cli/main", {"traces/cli", "traces/lottery/bundle.h"}, {}},
+    {"traces/cli/main", {"traces/cli", "traces/lottery/bundle.h"}, {"xxhash.h"}},
     {"traces/exports", {"faults", "traces", "traces/story"}, {"nlohmann"}},
     {"traces/view", {"faults", "traces", "traces/story", "traces/calls", "traces/explain"}, {"nlohmann", "openssl", "zlib.h"}},
     {"properties/linearizability", {"system/input"}, {"nlohmann"}},

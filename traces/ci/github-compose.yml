@@ -14,9 +14,10 @@ jobs:
     container: debian:12
     timeout-minutes: 60
     env:
-      DRAWPROOF: https://example.org/drawproof.git  # where you clone drawproof from
+      RELEASE: https://example.org/drawproof/releases/latest/download  # where its archive and SHA256SUMS are
+      DRAWPROOF: https://example.org/drawproof.git  # where you clone it from, if they cannot be fetched
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates git postgresql python3-psycopg2
+      - run: apt-get update && apt-get install -y ca-certificates curl git postgresql python3-psycopg2
       - uses: actions/checkout@v4
       - uses: actions/cache@v4
         with:
@@ -24,7 +25,15 @@ jobs:
           key: drawproof-${{ github.run_id }}
           restore-keys: drawproof-
       - id: install
-        run: git clone --depth 1 "$DRAWPROOF" /opt/drawproof && /opt/drawproof/traces/ci/install
+        run: |
+          cd "$(mktemp -d)"
+          if curl -fsSL --remote-name-all "$RELEASE/{drawproof-linux-x86_64.tar.gz,SHA256SUMS}" && test -s SHA256SUMS; then
+            sha256sum --check --ignore-missing SHA256SUMS
+            tar xzf drawproof-linux-x86_64.tar.gz -C /usr/local --strip-components 1
+          else
+            git clone --depth 1 "$DRAWPROOF" /opt/drawproof
+            /opt/drawproof/traces/ci/install
+          fi
       - run: drawproof test .
       - if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         run: drawproof fuzz . --time 10m --sarif drawproof.sarif --annotations --summary "$GITHUB_STEP_SUMMARY"
