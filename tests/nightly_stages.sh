@@ -10,7 +10,7 @@ stages=(
   "sweeps           4 sweeps of the scenarios of the core, with their quotas of rare situations"
   "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
   "planted          2 every planted bug is caught"
-  "prove            4 prove with its default bounds"
+  "prove            3 prove with its default bounds"
   "docs             4 the commands of the README, the tutorials and the guides"
   "workflows        1 the linters of the CI templates, which need micromamba"
   "properties       4 every RapidCheck property, with a fresh seed"
@@ -33,13 +33,14 @@ stages=(
   "consumer         7 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
   "released         8 the programs, Compose projects and campaigns of earlier releases"
-  "package          4 the .deb in a clean Debian"
+  "package          3 the archive and the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
   "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
+  "adoption         2 the box office with buyers in k6 or Locust that never retry; k6 needs micromamba"
   "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
   "false_proofs     2 a fifth of the races that hide in a statement, a schema or a server's memory are found, and their fixes proved"
   "differential     2 orders reach the same final states as real servers, for 8 fresh programs and a twelfth of Hermitage's table"
@@ -254,6 +255,12 @@ rows() {
   SHARE="$(size "$((SEED % 8))/8" 0/1)" tests/traces/compose/rows/run "$build" "$(size 8 200)" stores example box-office
   ((!is_large)) || tests/traces/compose/rows/run "$build" 200 tickets giftshop studio ferry
   ((!is_large)) || TABLES=1 tests/traces/compose/orders "$build"
+}
+
+adoption() {
+  local tools=(k6 locust)
+  ((is_large)) || tools=("${tools[SEED % 2]}")
+  SHARE="$(size "$((SEED / 2 % 6))/6" 0/1)" tests/traces/compose/adoption/run "$build" "$(size 12 200)" "$(size 2 100)" "${tools[@]}"
 }
 
 orders() { tests/traces/compose/orders "$build" "$(size "$((SEED % 3))/3" 0/1)"; }
