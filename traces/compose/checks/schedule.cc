@@ -77,20 +77,21 @@ void put_after_seen_writes(const Schedule& schedule, Scheduled& refused) {
   }
 }
 
+std::int64_t end_of(const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); }
+
 // A server may refuse a request because a copy or an earlier try of it is under way. No serial run
-// would, and the client would then go on where it has given up.
+// would, and the client would then go on where it has given up. Behind a proxy it is not known
+// which of the two has written.
 bool is_refused_for_its_twin(const Schedule& schedule, std::size_t place) {
   const Scheduled& own = schedule[place];
   const auto is_twin_under_way = [&](const Scheduled& other) {
     const bool is_twin = other.original == place || (other.name.caller == own.name.caller &&
                                                      other.name.exact == own.name.exact);
-    return is_twin && other.has_failed && other.has_written && other.sent_us <= own.ended_us &&
-           own.sent_us <= other.last_write_us;
+    return is_twin && other.has_failed && other.sent_us <= own.ended_us &&
+           own.sent_us <= end_of(other);
   };
-  return own.is_refused && !own.has_written && std::ranges::any_of(schedule, is_twin_under_way);
+  return own.is_refused && std::ranges::any_of(schedule, is_twin_under_way);
 }
-
-std::int64_t end_of(const Scheduled& it) { return std::max(it.ended_us, it.last_write_us); }
 
 // The requests that may write, in groups that do not overlap each other.
 std::vector<std::vector<std::size_t>> groups_of_writers(const Schedule& schedule) {
