@@ -294,6 +294,26 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
   EXPECT_GT(campaign().at("tried").get<int>(), first.at("tried").get<int>());
 }
 
+// The first tab is refused during an outage of the bank. The request of the second arrives after
+// it.
+TEST(Scenes, ABuyerLearnsOfAPaymentInATabThatGotNoAnswer) {
+  const cli_test::Folder folder;
+  folder.write("tabs.json", R"({"version": 1, "name": "tabs", "like": "purchase_bank",
+      "duration_s": 45, "closes_at_s": 43, "scene": {"workload": {"version": 1, "users": [
+        {"user": "user-1", "arrives_ms": 1500,
+         "intents": [{"intent": 1, "tries": [{"press_again_ms": 200, "other_tab": true}]}]}]}}})");
+  folder.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "setting", "at_ms": 1000, "for_ms": 15000, "hosts": ["bank"],
+       "name": "bank.refuse_ppm", "value": 1000000},
+      {"kind": "call_error", "at_ms": 1000, "for_ms": 20000, "hosts": ["app-1", "app-2"],
+       "effect": "hold", "at_call": {"callers": ["app-1", "app-2"], "callees": ["ledger-1"],
+         "operation": "lease_bank_calls, pay", "number": 2, "moment": "request"}}]})");
+  const Ended ended = run_drawproof({"run", "--scenario", folder.file("tabs.json"), "--seed", "1",
+                                     "--plan", folder.file("plan.json")});
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+  EXPECT_NE(ended.out.find("CONFIRMED 1"), std::string::npos) << ended.out;
+}
+
 TEST(Scenes, TheDefaultCampaignIsAimed) {
   const cli_test::Folder folder;
   const Ended ended = run_drawproof(

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -183,6 +184,7 @@ class Client {
   std::string visited_;  // the latest page of the provider
   // Whether the ledger may know the hold under way. Then the request must stay as it is.
   bool hold_may_have_arrived_ = false;
+  std::map<std::string, std::string> unanswered_tabs_;  // the purchase of each, by its key
   env::Instant draw_seen_at_{};
   struct Cart {
     std::int64_t intent = 0;

@@ -67,6 +67,9 @@ env::awaitable<void> Client::pay() {
   if (current_try().other_tab) {
     second_key = new_key("pay");
     save();
+    if (current_try().press_again_ms) {
+      unanswered_tabs_[second_key] = progress_.purchase;
+    }
   }
   press_twice(current_try().press_again_ms, "pay", std::move(second_key), request);
   PageWish wish{"pay", key, current_try().gives_up_after};
@@ -86,9 +89,13 @@ env::awaitable<void> Client::pay() {
   save();
 }
 
-// A provider may refuse a good card in one tab, and take it in the other.
+// A provider may refuse a good card in one tab, and take it in the other. With the built-in bank
+// that needs an outage, and a request of the other tab that arrives after it.
 bool Client::other_tab_may_succeed() const {
-  return options_.meets_provider && current_try().other_tab && !current_try().declined;
+  const bool is_unanswered = std::ranges::any_of(
+      unanswered_tabs_, [this](const auto& tab) { return tab.second == progress_.purchase; });
+  return (options_.meets_provider || is_unanswered) && current_try().other_tab &&
+         !current_try().declined;
 }
 
 void Client::note_tickets(const rpc::HttpResponse& reply) {

@@ -84,6 +84,7 @@ env::awaitable<void> Client::press_again(env::Duration later, std::string operat
   env_.emit(repeated);
   const env::Result<rpc::HttpResponse> response = co_await ask(std::move(request), kAttemptTimeout);
   if (definite(response)) {
+    unanswered_tabs_.erase(key);
     note(operation, key, *response);
   }
 }
