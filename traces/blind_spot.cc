@@ -82,7 +82,7 @@ constexpr std::array kWordings{
             "a fault may have doubled a payment, but the same run without faults has died",
             "Run that seed with --no-faults"},
     Wording{"idle_client",
-            "{0} has only read, or has been refused, even without faults. So no purchase is tested",
+            "{0} has only read, or has been refused, even without faults. So no sale is tested",
             "See what it does with --seed 1 --no-faults --calls"},
     Wording{"unjudged_client",
             "nothing checks the stock and the orders after faults, because {0} may then fail. The "

@@ -124,6 +124,7 @@ void write_own_file(const Project& project, const std::string& own_file,
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const compose::Proposal proposal{
       .front_door = front_door,
+      .client_name = "buyer",
       .script = script,
       .program = script ? find_program(script->command.front()) : "",
       .tables = compose::likely_tables(folder),
@@ -131,7 +132,7 @@ void write_own_file(const Project& project, const std::string& own_file,
                                              simnet::kUsualDate)};
   traces::save_text(own_file_text(project, proposal), own_file, options.force, "init");
   say_row("Wrote", own_file);
-  if (compose::needs_buyers(project)) {
+  if (compose::needs_clients(project)) {
     say_buyers(proposal, scripts);
   }
   say_tables(proposal);

@@ -23,8 +23,8 @@ x-drawproof:
 )";
 
 constexpr const char* kRetries =
-    R"(  # The buyers need not retry. If a fault fails a request, the simulator repeats it or lets the
-  # buyer give up, and the tables and checks decide.
+    R"(  # The clients need not retry. If a fault fails a request, the simulator repeats it or lets the
+  # client give up, and the tables and checks decide.
   retries: requests
 )";
 
@@ -36,8 +36,8 @@ constexpr const char* kBank = R"(
     # command: --events {address}/webhook
 )";
 
-constexpr const char* kBuyer = R"(
-  # Faults strike while the buyers run. Without faults they must exit with 0. Without an `image`,
+constexpr const char* kClient = R"(
+  # Faults strike while the clients run. Without faults they must exit with 0. Without an `image`,
   # a service has the programs of this machine.
   {name}:
     x-drawproof: {{role: client}}
@@ -85,7 +85,7 @@ Words keys_for_script(const Script& script, const std::filesystem::path& program
   return keys;
 }
 
-std::string keys_of_buyer(const Proposal& proposal) {
+std::string keys_of_client(const Proposal& proposal) {
   Words keys;
   if (proposal.script) {
     keys = keys_for_script(*proposal.script, proposal.program);
@@ -105,7 +105,7 @@ std::string keys_of_buyer(const Proposal& proposal) {
 
 }  // namespace
 
-bool needs_buyers(const Project& project) {
+bool needs_clients(const Project& project) {
   return std::ranges::count(project.services, Role::client, &Service::role) == 0;
 }
 
@@ -121,13 +121,13 @@ std::string own_file_text(const Project& project, const Proposal& proposal) {
     services += fmt::format(kBank, fmt::arg("name", free_name(project, "bank")),
                             fmt::arg("address", proposal.front_door.address()));
   }
-  if (needs_buyers(project)) {
+  if (needs_clients(project)) {
     const Service& shop = *proposal.front_door.service;
     text += kRetries;
-    services += fmt::format(kBuyer, fmt::arg("name", free_name(project, "buyer")),
+    services += fmt::format(kClient, fmt::arg("name", free_name(project, proposal.client_name)),
                             fmt::arg("shop", shop.name),
                             fmt::arg("condition", shop.health ? "healthy" : "started"),
-                            fmt::arg("keys", keys_of_buyer(proposal)));
+                            fmt::arg("keys", keys_of_client(proposal)));
   }
   return services.empty() ? text : text + "\nservices:" + services;
 }

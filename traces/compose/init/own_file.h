@@ -8,6 +8,7 @@ namespace compose {
 
 struct Proposal {
   FrontDoor front_door;
+  std::string client_name;
   std::optional<Script> script;
   // Where this machine has the program of the script. Empty: it lacks it.
   std::filesystem::path program = {};
@@ -16,7 +17,7 @@ struct Proposal {
 };
 
 // False: it has clients of its own, whose meaning must not change.
-bool needs_buyers(const Project& project);
+bool needs_clients(const Project& project);
 
 std::string own_file_text(const Project& project, const Proposal& proposal);
 

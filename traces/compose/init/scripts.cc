@@ -106,7 +106,7 @@ std::optional<Script> as_shell(const Source& source) {
   Values variables = address_variables(source, "$");
   variables.merge(address_variables(source, "${"));
   const bool is_test = count_in(source.file, {"test", "smoke", "e2e", "load", "demo", "buy",
-                                              "order", "checkout", "purchase"}) > 0;
+                                              "order", "checkout"}) > 0;
   if (!is_test || !source.has("curl ") || source.has("docker ") || source.has("docker-compose") ||
       (variables.empty() && !source.names_localhost())) {
     return std::nullopt;

@@ -1,4 +1,4 @@
-// Finds the scripts of a repository that can play its buyers: those for k6 and Locust, Postman's
+// Finds the scripts of a repository that can play its clients: those for k6 and Locust, Postman's
 // collections, and shell scripts that send requests. It only reads their text.
 #pragma once
 
