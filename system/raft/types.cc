@@ -24,6 +24,15 @@ void append_list(std::string& text, char tag, const std::vector<NodeId>& ids) {
   throw std::invalid_argument("not a configuration: \"" + std::string(text) + "\"");
 }
 
+// Each record of the log begins with a configuration, and its ids mostly have one digit.
+std::from_chars_result parse_id(const char* at, const char* end, NodeId& id) {
+  if (*at >= '0' && *at <= '9' && (at + 1 == end || at[1] == ',')) {
+    id = static_cast<NodeId>(*at - '0');
+    return {at + 1, std::errc()};
+  }
+  return std::from_chars(at, end, id);
+}
+
 std::vector<NodeId> parse_list(std::string_view text, char tag) {
   if (text.empty() || text.front() != tag) {
     fail(text);
@@ -34,7 +43,7 @@ std::vector<NodeId> parse_list(std::string_view text, char tag) {
   const char* end = text.data() + text.size();
   while (at != end) {
     NodeId id = kNobody;
-    const auto [next, error] = std::from_chars(at, end, id);
+    const auto [next, error] = parse_id(at, end, id);
     const bool comma = next != end && *next == ',' && next + 1 != end;
     const bool ascends = ids.empty() || ids.back() < id;
     if (error != std::errc() || id == kNobody || !ascends || (next != end && !comma)) {
