@@ -101,9 +101,9 @@ withBank('what the bank cannot do is refused by its name', [], async (stripe) =>
     [() => pay({ expand: ['amount'] }), 'expand'],
     [() => pay({ expand: ['review'] }), 'expand'],
     [() => pay({ capture_method: 'later' }), 'capture_method'],
-    [() => pay({ transfer_data: { destination: 'acct_1' } }), 'transfer_data'],
+    [() => pay({ confirmation_token: 'ctoken_1' }), 'confirmation_token'],
     [() => pay({ payment_method_options: { card: { capture_method: 'manual' } } }), 'payment_method_options[card][capture_method]'],
-    [() => sessionOf(stripe, { payment_intent_data: { application_fee_amount: 1 } }), 'payment_intent_data[application_fee_amount]'],
+    [() => sessionOf(stripe, { discounts: [{ coupon: 'half' }] }), 'discounts'],
     [() => sessionOf(stripe, { line_items: [{ ...tea, tax_rates: ['txr_1'] }] }), 'line_items[0][tax_rates][0]'],
     [() => stripe.prices.create({ currency: 'eur', unit_amount: 1, recurring: { interval: 'day' } }), 'recurring'],
   ]) {
