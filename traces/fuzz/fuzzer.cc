@@ -41,6 +41,16 @@ RunRow row_of(const Done& done, const std::vector<Failure>& failures) {
   return row;
 }
 
+// The first seeds find most of what seeds find, whereas the faults at the provider are a list that
+// has to be finished. So the seeds' share falls after the first minutes, until that list is done.
+std::uint64_t aimed_events_per_event_of_seeds(bool prefers_provider, std::uint64_t aimed_runs) {
+  constexpr std::uint64_t kFirstAimedRuns = 500;
+  if (!prefers_provider) {
+    return 1;
+  }
+  return aimed_runs < kFirstAimedRuns ? 5 : 29;
+}
+
 }  // namespace
 
 Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign,
@@ -111,9 +121,8 @@ bool Fuzzer::goes_on() {
   return !is_stopped();
 }
 
-// Seeds find other failures. So they get half of the work beside small scenes, counted in events so
-// that it is reproducible, and a sixth while the search works through the faults at the provider.
-// Otherwise they get the last quarter of the time or of the runs.
+// Seeds find other failures. So they get a share of the work beside small scenes, counted in events
+// so that it is reproducible. Otherwise they get the last quarter of the time or of the runs.
 bool Fuzzer::may_aim() const {
   if (!rounds_ || rounds_->is_over() || is_stopped()) {
     return false;
@@ -143,9 +152,8 @@ void Fuzzer::count_aimed(const Done& done) {
     fail(row, failure, done.first.result ? done.first.result->trace : "");
   }
   totals_.repeated += done.second ? 1 : 0;
-  constexpr std::uint64_t kPerEventOfSeeds = 5;  // see may_aim()
-  const bool is_preferred = rounds_ && rounds_->prefers_provider();
-  aimed_events_ += is_preferred ? row.events / kPerEventOfSeeds : row.events;
+  const bool prefers_provider = rounds_ && rounds_->prefers_provider();
+  aimed_events_ += row.events / aimed_events_per_event_of_seeds(prefers_provider, totals_.aimed_runs);
   ++totals_.aimed_runs;
   count_events(row);
 }
