@@ -271,6 +271,25 @@ std::vector<Schedule> single_variations(const Schedule& schedule) {
   return all;
 }
 
+Schedule with_writers_reversed(const Schedule& schedule) {
+  Schedule reversed = schedule;
+  std::vector<Scheduled*> writers;
+  for (Scheduled& request : reversed) {
+    if (request.has_written) {
+      writers.push_back(&request);
+    }
+  }
+  std::ranges::stable_sort(writers, {}, &Scheduled::last_write_us);
+  for (auto own = writers.begin(); own != writers.end(); ++own) {
+    for (const Scheduled* const earlier : std::ranges::subrange(writers.begin(), own)) {
+      if ((*own)->sent_us < earlier->effect_us) {
+        (*own)->effect_us = std::min((*own)->effect_us, earlier->effect_us - 1);
+      }
+    }
+  }
+  return reversed;
+}
+
 std::vector<Schedule> without_refused(const Schedule& schedule) {
   const auto fail = [](Scheduled& it) {
     it.has_failed = true;

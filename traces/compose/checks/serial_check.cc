@@ -39,7 +39,10 @@ class SerialSearch {
       samples_.learn_from_other_seed(std::move(second->tables));
     }
     const bool is_serial = samples_.distance_to_first() == 0 || search(schedule);
-    const SerialVerdict verdict = is_serial ? serial() : conclusion(schedule);
+    SerialVerdict verdict = is_serial ? serial() : conclusion(schedule);
+    if (verdict.kind == SerialVerdict::Kind::wrong) {
+      verdict = fits_with_writers_reversed(schedule) ? serial() : conclusion(schedule);
+    }
     return verdict.kind == SerialVerdict::Kind::wrong ? reconsidered(schedule) : verdict;
   }
 
@@ -120,6 +123,17 @@ class SerialSearch {
       try_schedule(ordered);
     }
     return least_distance_ == 0 || (!has_given_up() && fits_without_refused(best));
+  }
+
+  // Where many requests overlap, search() may use up its runs before it has swapped the two that
+  // matter. So this sample is taken before any accusation.
+  bool fits_with_writers_reversed(const Schedule& schedule) {
+    const Schedule reversed = with_writers_reversed(schedule);
+    if (tried_.contains(outline_of(reversed))) {
+      return false;
+    }
+    const std::optional<SerialRun> answer = serial_run(reversed);
+    return answer && samples_.add(answer->tables) == 0;
   }
 
   // These runs are no samples, because a refusal may also be the result of the mistake: after a
