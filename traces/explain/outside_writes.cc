@@ -69,4 +69,22 @@ OutsideWrites outside_writes(const Comparison& compared) {
   return writes;
 }
 
+std::vector<std::size_t> named_pair_of_writes(const Comparison& compared) {
+  const Run& run = compared.failing;
+  const std::set<std::string> providers = providers_in(run);
+  std::map<std::string, std::size_t> last_writes;  // by id
+  for (std::size_t i = 0; i < run.calls.size(); ++i) {
+    const story::CallRow& call = run.calls[i];
+    const auto id = std::ranges::find(call.answer_values, "id", &story::NamedValue::first);
+    if (is_outside_write(run, i, providers) && call.sent_us <= compared.violation.at_us &&
+        id != call.answer_values.end() && compared.named.contains(id->second)) {
+      last_writes[id->second] = i;
+    }
+  }
+  if (last_writes.size() != 2) {
+    return {};
+  }
+  return {last_writes.begin()->second, last_writes.rbegin()->second};
+}
+
 }  // namespace run_diff

@@ -15,4 +15,8 @@ struct OutsideWrites {
 
 OutsideWrites outside_writes(const Comparison& compared);
 
+// If the violation names exactly two things that such writes have returned, as it does for a double
+// charge: the last write of the failing run for each. Otherwise nothing.
+std::vector<std::size_t> named_pair_of_writes(const Comparison& compared);
+
 }  // namespace run_diff

@@ -34,6 +34,7 @@ class RowChooser {
     if (!compared_.struck.empty()) {
       add({compared_.struck.back()});
     }
+    add(named_pair_of_writes(compared_));
     if (!stale.empty()) {
       add_stale_read(stale.front());
     }
