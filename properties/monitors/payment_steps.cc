@@ -52,8 +52,9 @@ AllowedSteps next_of(const lottery::ProviderAnswered& answer) {
       !answer.payment.is_wanted) {
     return last_step(answer);
   }
-  // A cashier that has stood still during its look must not send under a key that may be forgotten.
-  const bool is_stale = answer.took >= std::chrono::seconds(10);
+  // A cashier that has stood still since it asked for the lease must not send: the key may be
+  // forgotten, or the payout returned.
+  const bool is_stale = answer.lease_age >= std::chrono::seconds(10);
   return {is_stale ? kNoStep : "make"};
 }
 

@@ -314,6 +314,25 @@ TEST(Scenes, ABuyerLearnsOfAPaymentInATabThatGotNoAnswer) {
   EXPECT_NE(ended.out.find("CONFIRMED 1"), std::string::npos) << ended.out;
 }
 
+// Both servers stand still before they read the reply that leases a payout. When they go on, its
+// deadline has passed, and staff return it.
+TEST(Scenes, APayoutIsNotSentOnALeaseWhoseReplyWasReadLate) {
+  const cli_test::Folder folder;
+  folder.write("plan.json", R"({"version": 1, "faults": [
+      {"kind": "pause", "at_ms": 5000, "for_ms": 100000, "hosts": ["app-1", "app-2"],
+       "at_call": {"callers": ["app-1", "app-2"], "callees": ["ledger-1"],
+         "operation": "lease_payments, withdraw", "number": 1, "moment": "answer"}},
+      {"kind": "pause", "at_ms": 5000, "for_ms": 100000, "hosts": ["app-1", "app-2"],
+       "at_call": {"callers": ["app-1", "app-2"], "callees": ["ledger-1"],
+         "operation": "lease_payments, withdraw", "number": 2, "moment": "answer"}}]})");
+  folder.write("late.json",
+               R"({"version": 1, "name": "late", "like": "payout_provider", "duration_s": 116})");
+  const Ended ended =
+      run_drawproof({"run", "--scenario", folder.file("late.json"), "--seeds", "1..12", "--explain",
+                     "0", "--plan", folder.file("plan.json")});
+  EXPECT_EQ(ended.code, 0) << ended.out << ended.err;
+}
+
 TEST(Scenes, TheDefaultCampaignIsAimed) {
   const cli_test::Folder folder;
   const Ended ended = run_drawproof(

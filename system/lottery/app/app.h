@@ -61,8 +61,8 @@ namespace lottery {
 struct BankCaller {
   // The command that leases one bank call; null: the worker wants none now.
   std::function<std::optional<Command>()> lease = [] { return std::nullopt; };
-  // Takes the ledger's reply to that command. Called once for each.
-  std::function<void(const env::Result<LedgerReply>&)> take = [](const auto&) {};
+  // Takes the ledger's reply to that command, and when it was proposed. Called once for each.
+  std::function<void(const env::Result<LedgerReply>&, env::Instant)> take = [](auto&&...) {};
   // The rest is for a payment provider (payments/cashier.h), and empty without one.
   std::function<env::awaitable<bool>(env::Instant deadline)> is_ready = {};
   rpc::HttpHandler hear = {};

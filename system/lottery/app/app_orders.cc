@@ -65,10 +65,11 @@ env::awaitable<env::Result<LedgerReply>> App::propose_payment(Command command,
   if (std::optional<Command> lease = bank_caller_.lease()) {
     commands.push_back(std::move(*lease));
   }
+  const env::Instant asked = env_.now();
   std::vector<env::Result<LedgerReply>> replies =
       co_await ledger_.propose(std::move(commands), deadline);
   if (replies.size() > 1) {
-    bank_caller_.take(replies.back());
+    bank_caller_.take(replies.back(), asked);
   }
   co_return std::move(replies.front());
 }

@@ -76,10 +76,10 @@ class AppServer {
   BankCaller bank_caller() {
     if (!cashier_) {
       return {[this] { return worker_.lease(); },
-              [this](const auto& reply) { worker_.take_leased(reply); }};
+              [this](const auto& reply, env::Instant /*asked*/) { worker_.take_leased(reply); }};
     }
     return {[this] { return cashier_->lease(); },
-            [this](const auto& reply) { cashier_->take_leased(reply); },
+            [this](const auto& reply, env::Instant asked) { cashier_->take_leased(reply, asked); },
             [this](env::Instant deadline) { return cashier_->is_ready(deadline); },
             [this](rpc::HttpRequest event) { return cashier_->hear(std::move(event)); },
             [this](std::string purchase) { cashier_->begin_checkout(std::move(purchase)); }};

@@ -90,8 +90,9 @@ env::awaitable<void> Cashier::lease_loop() {
     const std::int64_t free = std::min(free_calls(), kMaxCallsPerLease);
     if (used && used->is_due && free > 0) {
       Command lease = LeasePayments{std::string(env_.host_name()), free};
+      const env::Instant asked = env_.now();
       const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(lease));
-      const auto taken = static_cast<std::int64_t>(take(reply));
+      const auto taken = static_cast<std::int64_t>(take(reply, asked));
       payments_wait_ = taken == free;
       probe::tracepoint(slots(SlotStep::Kind::leased, free - taken));
     }
@@ -155,14 +156,14 @@ std::optional<Command> Cashier::lease() {
   return LeasePayments{std::string(env_.host_name()), 1};
 }
 
-void Cashier::take_leased(const env::Result<LedgerReply>& reply) {
+void Cashier::take_leased(const env::Result<LedgerReply>& reply, env::Instant asked) {
   invariant(leases_ > 0, "each lease is taken once");
   --leases_;
   probe::tracepoint(slots(SlotStep::Kind::released));
-  take(reply);
+  take(reply, asked);
 }
 
-std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
+std::size_t Cashier::take(const env::Result<LedgerReply>& reply, env::Instant asked) {
   if (!reply || reply->status != 200) {
     return 0;
   }
@@ -174,13 +175,13 @@ std::size_t Cashier::take(const env::Result<LedgerReply>& reply) {
       if (payment.kind == "charge" && payment.object.empty()) {
         beginning_.insert(payment.reference);
       }
-      work_.spawn(resolve(std::move(payment)));
+      work_.spawn(resolve(std::move(payment), asked));
     }
   }
   return leased.payments.size();
 }
 
-env::awaitable<void> Cashier::resolve(PaymentView payment) {
+env::awaitable<void> Cashier::resolve(PaymentView payment, env::Instant asked) {
   std::optional<SessionView> note = SessionView();
   if (payment.kind == "refund" && payment.object.empty() && payment.sends > 1) {
     note = co_await keys_note(payment);
@@ -189,7 +190,7 @@ env::awaitable<void> Cashier::resolve(PaymentView payment) {
   Standing standing{Is::absent};
   if (note) {  // else it is handed out again
     probe::tracepoint(PaymentTaken{payment});
-    standing = co_await advance(payment, spent_keys);
+    standing = co_await advance(payment, asked, spent_keys);
   }
   const bool is_answered = standing.is != Is::unknown;
   probe::hit_if<"cashier.outcome_unknown">(!is_answered);
@@ -261,7 +262,7 @@ env::awaitable<void> Cashier::check_out(std::string purchase) {
   if (begins) {
     probe::hit<"cashier.checkout_without_a_lease">();
     probe::tracepoint(PaymentTaken{*payment});
-    standing = co_await advance(*payment);
+    standing = co_await advance(*payment, env_.now());
     checkout_breaker_.ended(standing.is != Is::unknown, env_.now());
   }
   checkouts_.end(standing.is != Is::unknown);
@@ -281,8 +282,8 @@ env::awaitable<void> Cashier::report(PaymentView payment, Standing standing) {
   }
 }
 
-env::awaitable<Standing> Cashier::advance(PaymentView payment, std::int32_t spent_keys) {
-  const env::Instant handed_out = env_.now();
+env::awaitable<Standing> Cashier::advance(PaymentView payment, env::Instant asked,
+                                          std::int32_t spent_keys) {
   PaymentStep step = first_step(std::move(payment));
   while (step.what != PaymentStep::Do::end) {
     if (step.what == PaymentStep::Do::store) {
@@ -291,10 +292,10 @@ env::awaitable<Standing> Cashier::advance(PaymentView payment, std::int32_t spen
       probe::hit_if<"cashier.id_was_not_stored">(!stored || stored->object != step.standing.object);
       step = after_store(std::move(step), stored);
     } else {
-      const Standing answer = co_await ask(step, spent_keys);
+      const Standing answer = co_await ask(step, asked, spent_keys);
       probe::hit_if<"cashier.payout_is_sent_no_more">(answer.is == Is::absent &&
                                                       !step.payment.is_wanted);
-      step = after_answer(std::move(step), answer, env_.now() - handed_out);
+      step = after_answer(std::move(step), answer, env_.now() - asked);
     }
   }
   co_return std::move(step.standing);
@@ -322,17 +323,17 @@ env::awaitable<std::optional<PaymentView>> Cashier::record(PaymentView payment, 
   co_return std::nullopt;
 }
 
-env::awaitable<Standing> Cashier::ask(PaymentStep step, std::int32_t spent_keys) {
+env::awaitable<Standing> Cashier::ask(PaymentStep step, env::Instant asked,
+                                      std::int32_t spent_keys) {
   const PaymentView& payment = step.payment;
   const std::string_view name = name_of(step.what);
   if (step.what != PaymentStep::Do::look) {
     env_.emit(ProviderAsked{std::string(name), payment.payment, payment.reference, payment.object});
   }
   probe::tracepoint(PaymentStepBegan{name, payment});
-  const env::Instant begin = env_.now();
   env::awaitable<Standing> asking = lottery::ask(provider_, step, spent_keys);
   Standing standing = co_await std::move(asking);
-  probe::tracepoint(ProviderAnswered{name, payment, standing, env_.now() - begin});
+  probe::tracepoint(ProviderAnswered{name, payment, standing, env_.now() - asked});
   co_return standing;
 }
 

@@ -30,9 +30,11 @@ class Cashier {
   // Whether the ledger uses the provider. Until then no payment may be taken: the bank within would
   // give tickets for nothing.
   env::awaitable<bool> is_ready(env::Instant deadline);
-  // As Worker::lease() and Worker::take_leased().
+  // As Worker::lease() and Worker::take_leased(). `asked`, here and below: when the lease was
+  // proposed. Its age counts from then, because the process may stand still before it reads the
+  // reply.
   std::optional<Command> lease();
-  void take_leased(const env::Result<LedgerReply>& reply);
+  void take_leased(const env::Result<LedgerReply>& reply, env::Instant asked);
   // A buyer waits for this purchase. If no lease has brought its charge, because polls have taken
   // the places or opened the breaker, it begins under a limit and a breaker of its own.
   void begin_checkout(std::string purchase);
@@ -44,18 +46,20 @@ class Cashier {
   env::awaitable<void> list_loop();
   std::int64_t free_calls() const;
   SlotStep slots(SlotStep::Kind kind, std::int64_t unused = 0) const;
-  std::size_t take(const env::Result<LedgerReply>& reply);  // how many there were
-  env::awaitable<void> resolve(PaymentView payment);
+  // Returns how many there were.
+  std::size_t take(const env::Result<LedgerReply>& reply, env::Instant asked);
+  env::awaitable<void> resolve(PaymentView payment, env::Instant asked);
   void start_checkouts();
   env::awaitable<void> check_out(std::string purchase);
   env::awaitable<void> report(PaymentView payment, Standing standing);  // if it is news
   // The note of how many keys of a refund are spent. Null: the ledger has not answered.
   env::awaitable<std::optional<SessionView>> keys_note(PaymentView refund);
   // Returns what the provider has said last.
-  env::awaitable<Standing> advance(PaymentView payment, std::int32_t spent_keys = 0);
+  env::awaitable<Standing> advance(PaymentView payment, env::Instant asked,
+                                   std::int32_t spent_keys = 0);
   // The payment as the ledger has it afterwards; null: that is not known.
   env::awaitable<std::optional<PaymentView>> record(PaymentView payment, Standing standing);
-  env::awaitable<Standing> ask(PaymentStep step, std::int32_t spent_keys);
+  env::awaitable<Standing> ask(PaymentStep step, env::Instant asked, std::int32_t spent_keys);
 
   env::Env& env_;
   LedgerClient ledger_;

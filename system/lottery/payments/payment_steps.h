@@ -25,7 +25,7 @@ env::awaitable<Standing> ask(PaymentProvider& provider, const PaymentStep& step,
                              std::int32_t spent_keys = 0);
 
 PaymentStep first_step(PaymentView payment);
-// `taken`: how long the cashier has had the payment.
+// `taken`: since the cashier has asked the ledger for the payment.
 PaymentStep after_answer(PaymentStep step, const Standing& answer, env::Duration taken);
 // `stored`: the payment as the ledger has it afterwards; null: that is not known.
 PaymentStep after_store(PaymentStep step, const std::optional<PaymentView>& stored);

@@ -18,7 +18,7 @@ struct ProviderAnswered {
   std::string_view step;
   const PaymentView& payment;
   const Standing& standing;
-  env::Duration took{};
+  env::Duration lease_age{};
 };
 struct ObjectRecorded {  // that was just made for a charge
   const Standing& made;
