@@ -253,7 +253,7 @@ aimed() {
 
 rows() {
   SHARE="$(size "$((SEED % 8))/8" 0/1)" tests/traces/compose/rows/run "$build" "$(size 8 200)" stores example box-office
-  ((!is_large)) || tests/traces/compose/rows/run "$build" 200 tickets giftshop studio ferry
+  ((!is_large)) || tests/traces/compose/rows/run "$build" 200 tickets giftshop studio ferry mysql
   ((!is_large)) || TABLES=1 tests/traces/compose/orders "$build"
 }
 

@@ -127,9 +127,19 @@ class MysqlSession final : public Database {
     return row;
   }
 
+  // Only MySQL 8.0.23 and later read this comment. COM_STMT_PREPARE never has attributes.
+  bool may_take_attributes() {
+    sequence_ = 0;
+    send(std::string("\x16") + "DO /*!80023 ( */ 1");
+    return !receive().starts_with(kOk);
+  }
+
   // If the program has agreed on CLIENT_QUERY_ATTRIBUTES, each query begins with their number.
-  // Otherwise those bytes are a syntax error, which does no harm.
+  // Otherwise those bytes are a syntax error. MySQL 5.7.20 crashes on them, so it is not asked.
   void find_out_about_attributes() {
+    if (!may_take_attributes()) {
+      return;
+    }
     attributes_.assign("\0\x01", 2);
     try {
       query("SELECT 1");
