@@ -30,6 +30,19 @@ bool is_token(std::string_view word) {
          (count(::isdigit) > 1 || (count(::islower) > 0 && count(::isupper) > kCapitalsOfName));
 }
 
+bool is_number(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789-.") == std::string_view::npos;
+}
+
+// A code has six digits or more, and a random fraction many decimals. A DECIMAL pads with zeros.
+bool looks_like_amount(std::string_view number) {
+  constexpr std::size_t kLongestWhole = 5;
+  constexpr std::size_t kMostDecimals = 2;
+  const std::size_t point = number.find('.');
+  return number.size() <= kLongestWhole ||
+         (point != std::string_view::npos && number.find_last_not_of('0') <= point + kMostDecimals);
+}
+
 // The length of the time with which the text begins. 0: it does not.
 std::size_t length_of_time(std::string_view text) {
   const auto begins_with = [&](std::string_view form) {
@@ -231,10 +244,10 @@ Row Renaming::masked(const Table& table, const Row& row) const {
       continue;
     }
     const std::string target = is_old && is_guess(table, i) ? "" : target_of(table, i);
-    const bool is_number = std::ranges::all_of(*value, is_digit);
+    const bool is_integer = std::ranges::all_of(*value, is_digit);
     const bool is_new_id = target.empty()
                                ? is_id(table, i, *value) && !is_old
-                               : (is_number || is_token(*value)) && !was_at_start(target, *value);
+                               : (is_integer || is_token(*value)) && !was_at_start(target, *value);
     const bool is_key = is_old && std::ranges::count(table.key, i) > 0;
     if (is_new_id || table.columns[i].is_time || has_form_of_drawn(table, i, *value) ||
         (!is_key && learned_.contains({table.name, table.columns[i].name}))) {
@@ -293,17 +306,20 @@ std::multiset<std::string> Renaming::new_values(const Table& table, std::size_t 
   return values;
 }
 
-// A single number that differs is rather a stock or a sum, since a seed may choose the workload.
+// A seed may choose the workload, so a number that differs may be a stock or a sum. It is taken for
+// one if it looks like one, or if the rows had numbers there from the start.
 void Renaming::learn_from(const Tables& a, const Tables& b) {
   for_each_shared_column(a, b, [this](const Table& own, const Table& other, std::size_t column) {
-    constexpr std::size_t kLongestAmount = 5;
     learn_of_drawn_tokens(own, other, column);
     learn_of_drawn_tokens(other, own, column);
     const std::multiset<std::string> ours = new_values(own, column);
     const std::multiset<std::string> theirs = new_values(other, column);
+    const auto old = start_values_.find({own.name, own.columns[column].name});
+    const bool had_numbers =
+        old != start_values_.end() && std::ranges::all_of(old->second, is_number) &&
+        std::ranges::all_of(own.rows, [&](const Row& row) { return is_from_start(own, row); });
     const auto is_drawn = [&](const std::string& value) {
-      const bool is_amount = value.size() <= kLongestAmount &&
-                             value.find_first_not_of("0123456789-.") == std::string::npos;
+      const bool is_amount = is_number(value) && (had_numbers || looks_like_amount(value));
       return !is_amount && ours.count(value) == 1 && !theirs.contains(value);
     };
     if (!ours.empty() && !theirs.empty() && std::ranges::all_of(ours, is_drawn)) {

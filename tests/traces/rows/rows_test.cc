@@ -68,6 +68,20 @@ TEST(Renamed, AShortCodeIsLearnedFromAnotherSeedAndReported) {
   EXPECT_EQ(renaming.doubtful_in(with_code("K7XQ2M")), (std::set<ColumnName>{{"orders", "note"}}));
 }
 
+TEST(Renamed, LongAmountsThatDifferBetweenSeedsAreStillCompared) {
+  const auto is_learned = [](const Tables& start, const Tables& a, const Tables& b) {
+    Renaming renaming(start);
+    renaming.learn_from(a, b);
+    return !renaming.doubtful_in(a).empty();
+  };
+  const auto with_note = [](const char* note) { return shop({order_of("1", "ann", note)}); };
+  EXPECT_FALSE(is_learned(shop({}), with_note("1250.50000000"), with_note("980.00000000")));
+  EXPECT_TRUE(is_learned(shop({}), with_note("0.73920184"), with_note("0.11837465")));
+  EXPECT_TRUE(is_learned(shop({}), with_note("739201"), with_note("118374")));
+  const auto with_stock = [](const char* cents) { return shop({}, {}, {}, cents); };
+  EXPECT_FALSE(is_learned(with_stock("1000000"), with_stock("739201"), with_stock("118374")));
+}
+
 TEST(Renamed, ADrawnCodeThatLooksLikeAWordIsMaskedLikeTheOthers) {
   Renaming renaming(shop({}));
   const auto with_code = [](const char* code) { return shop({order_of("1", "ann", code)}); };
