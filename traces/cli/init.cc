@@ -92,6 +92,9 @@ void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Sc
     if (!others.empty()) {
       say_row("", fmt::format("--force --script FILE takes another: {}", fmt::join(others, ", ")));
     }
+    if (script->keeps_its_load) {
+      say_row("", "each run plays all its scenarios, so reduce them to a few users");
+    }
     if (proposal.program.empty() && !script->image.empty()) {
       say_row("Missing", fmt::format("the program {}, unless you have its image. To get that:",
                                      script->command.front()));
@@ -99,6 +102,9 @@ void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Sc
     }
   } else {
     say_row("Buyers", "no script was found, so they only fetch " + address + "/. Add a purchase");
+  }
+  if ((!proposal.script || proposal.script->image.empty()) && find_program("curl").empty()) {
+    say_row("Missing", "the program curl. Install it, or give the buyers an `image` that has it");
   }
 }
 

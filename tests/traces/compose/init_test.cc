@@ -45,6 +45,26 @@ TEST_F(Init, AScriptForK6GetsTheAddressOfTheShop) {
   expect({"init", "--force", "--script", "compose.yaml"}, 2, {"--script compose.yaml: expected"});
 }
 
+TEST_F(Init, OnlySmallScenariosOfK6StayAsTheyAre) {
+  const auto is_reduced = [this](const std::string& scenario, const std::string& said = "(k6)") {
+    folder_.write("buy.js",
+                  "import http from 'k6/http';\nexport const options = {scenarios: {a: {" +
+                      scenario + "}}};\nexport default () => http.post('/buy');");
+    expect({"init", "--force"}, 0, {said});
+    return has(read("compose.drawproof.yaml"), "--vus");
+  };
+  EXPECT_FALSE(is_reduced("executor: 'per-vu-iterations', vus: 7, iterations: 1"));
+  EXPECT_TRUE(is_reduced("executor: 'shared-iterations', vus: 1000, iterations: 10000"));
+  EXPECT_TRUE(is_reduced("executor: 'constant-vus', vus: 5, duration: '10m'"));
+  EXPECT_FALSE(is_reduced("executor: 'constant-vus', exec: 'buy'", "reduce them to a few users"));
+}
+
+TEST_F(Init, ItSaysIfItsBuyersLackCurl) {
+  EXPECT_FALSE(has(expect({"init"}, 0).out, "the program curl"));
+  const Variable path("PATH", folder_.file("empty"));
+  expect({"init", "--force"}, 0, {"the program curl"});
+}
+
 TEST_F(Init, LocustAndPostmanAreFound) {
   folder_.write("api.json", R"({"info": {"schema":
       "https://schema.getpostman.com/json/collection/v2.1.0/collection.json"},

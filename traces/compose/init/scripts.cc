@@ -51,6 +51,24 @@ Values address_variables(const Source& source, std::string_view before) {
   return variables;
 }
 
+// Whether the text has `key`, and behind it a number of two digits or more.
+bool has_large_number_after(std::string_view text, std::string_view key) {
+  for (std::size_t at = text.find(key); at != std::string::npos; at = text.find(key, at + 1)) {
+    std::string_view rest = text.substr(at + key.size());
+    rest.remove_prefix(std::min(rest.find_first_not_of("\"': \t"), rest.size()));
+    if (rest.size() > 1 && rest.find_first_not_of("0123456789") > 1) {
+      return true;
+    }
+  }
+  return false;
+}
+
+// The other executors run for a given time.
+bool has_few_iterations(const Source& source) {
+  return source.has("-iterations") && !has_large_number_after(source.text, "vus") &&
+         !has_large_number_after(source.text, "iterations");
+}
+
 std::optional<Script> as_k6(const Source& source) {
   const bool has_default = source.has("export default");
   if (!source.has("k6/http") || (!has_default && !source.has("scenarios"))) {
@@ -62,8 +80,12 @@ std::optional<Script> as_k6(const Source& source) {
                 .image = "grafana/k6",
                 .environment = address_variables(source, "__ENV."),
                 .plays_several_users = true};
-  if (has_default && !source.has("scenarios")) {
-    script.command.insert(script.command.end(), {"--vus", kUsers, "--iterations", kUsers});
+  if (!source.has("scenarios") || !has_few_iterations(source)) {
+    // These options replace all scenarios with one that runs the default function.
+    script.keeps_its_load = !has_default || source.has("exec:");
+    if (!script.keeps_its_load) {
+      script.command.insert(script.command.end(), {"--vus", kUsers, "--iterations", kUsers});
+    }
   }
   script.command.push_back(source.argument());
   return script;

@@ -15,6 +15,7 @@ struct Script {
   std::string image = {};  // that has the program; empty: none is known
   Values environment = {};
   bool plays_several_users = false;
+  bool keeps_its_load = false;  // which may be large, and which no option reduces
   bool calls_localhost = false;
 };
 
