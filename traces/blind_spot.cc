@@ -83,7 +83,8 @@ constexpr std::array kWordings{
             "Run that seed with --no-faults"},
     Wording{"idle_client",
             "{0} has only read, or has been refused, even without faults. So no sale is tested",
-            "See what it does with --seed 1 --no-faults --calls"},
+            "See what it does with --seed 1 --no-faults --calls. If the database lacks data, load "
+            "it in `post_start`"},
     Wording{"unjudged_client",
             "nothing checks the stock and the orders after faults, because {0} may then fail. The "
             "tables that were seen to change: {1}",

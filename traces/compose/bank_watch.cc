@@ -19,6 +19,9 @@ void BankWatch::add_bank(simnet::HostId host) {
 void BankWatch::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
   if (banks_.contains(link.to) && packet.bytes && packet.bytes->view().starts_with("POST /v1/")) {
     latest_payer_ = run_.world().host(link.from).name();
+    if (packet.bytes->view().starts_with("POST /v1/refunds")) {
+      latest_refunder_ = latest_payer_;
+    }
   }
 }
 
@@ -79,9 +82,12 @@ void BankWatch::take_comparison(const faults::Json& comparison) {
 
 void BankWatch::add_spots(traces::BlindSpot::Kind kind, Words subjects) {
   subjects.resize(std::max<std::size_t>(subjects.size(), 1));
+  const bool is_of_refund =
+      kind == traces::BlindSpot::Kind::unnamed_refund && !latest_refunder_.empty();
+  const std::string& caller = is_of_refund ? latest_refunder_ : latest_payer_;
   for (const std::string& subject : subjects) {
     traces::add(blind_spots_, {{.kind = kind,
-                                .services = {story::service_of(latest_payer_)},
+                                .services = {story::service_of(caller)},
                                 .subject = run_.cleaned(subject)}});
   }
 }

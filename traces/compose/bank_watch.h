@@ -42,6 +42,7 @@ class BankWatch {
   std::set<simnet::HostId> banks_;
   BankRecords records_;
   std::string latest_payer_;
+  std::string latest_refunder_;
   std::string double_payer_;
   std::map<std::string, faults::Json> details_;  // of the latest charge of each order
   std::set<std::string> unknown_parameters_;

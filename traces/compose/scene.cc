@@ -369,8 +369,16 @@ void Scene::end() {
   if (checks_) {
     checks_->end();
   }
-  if (checks_ && observed_ != nullptr) {
+  // A client that has failed may be why the checks find no database, so its failure is shown.
+  const bool has_failed_earlier =
+      !run_.violations().empty() && run_.violations().front().property != kChecksCanRun;
+  if (checks_ && observed_ != nullptr && !(has_failed_earlier && checks_->lacks_database())) {
     observed_->check_error = checks_->error();
+    if (checks_->lacks_database()) {
+      observed_->check_error +=
+          ". To see what the services print, leave this key out and run `test --seed 1 "
+          "--no-faults`";
+    }
   }
 }
 
@@ -447,7 +455,8 @@ traces::BlindSpots Scene::review(const std::vector<calls::Call>& calls) {
   for (const std::string& service : stopped_clients_) {
     spots.insert({.kind = traces::BlindSpot::Kind::stopped_client, .services = {service}});
   }
-  if (observed_ != nullptr && observed_->first_client) {
+  // Runs with faults go on from the first run's start-up, and so have `observed_` too.
+  if (observed_ != nullptr && observed_->first_client && run_.is_before_faults()) {
     traces::add(spots, idle_clients(replicas_, calls));
     if (observed_->assertions.empty()) {
       traces::add(spots, unjudged_clients(project_, calls, *observed_->first_client, run_));

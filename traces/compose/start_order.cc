@@ -19,12 +19,15 @@ void StartOrder::check_health(Replica& replica) {
     return;
   }
   const HealthCheck& health = *replica.service.health;
-  const auto on_end = [this, &replica](int code, const std::string& output) {
+  const auto on_end = [this, &replica, &health](int code, const std::string& output) {
     replica.is_checked = false;
     replica.is_healthy = code == 0;
     const bool is_first = replica.last_check.empty();
-    replica.last_check = fmt::format(" (its check ends with code {}: {})", code,
-                                     run_.cleaned(output.substr(0, output.find('\n'))));
+    const std::string said = output.empty()
+                                 ? fmt::format("no output from {}", fmt::join(health.command, " "))
+                                 : output.substr(0, output.find('\n'));
+    replica.last_check =
+        fmt::format(" (its check ends with code {}: {})", code, run_.cleaned(said));
     if (constexpr int kNotFound = 127; code == kNotFound && is_first && observed_ != nullptr) {
       observed_->on_failure(
           replica.host->name() + " cannot run its healthcheck" + replica.last_check, "");

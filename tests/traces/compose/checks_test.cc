@@ -120,6 +120,12 @@ TEST_F(RowChecks, WithoutADatabaseNothingHolds) {
   expect_calm(2, {"no program has used a database"});
 }
 
+TEST_F(RowChecks, AClientThatFailsBeforeAnyDatabaseIsUsedIsShown) {
+  top_ = "x-drawproof: {checks: {a: SELECT 1 WHERE 1 = 0}}\n";
+  client("client", "no-such-program");
+  expect_calm(1, {"no-such-program: not found"});
+}
+
 TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
   set_up("tables: [stock, orders]", kChecksThenActs);
   expect_calm(1, {"the rows are those of a serial run", "orders has 2 rows"});

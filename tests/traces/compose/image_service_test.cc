@@ -58,7 +58,7 @@ TEST_F(ImageService, ItsHealthCheckAndVolumesCount) {
       "  web: {build: ., volumes: [.:/app, /bin/sleep:/bin/sleep], command: sleep 99}\n"
       "  buyer: {command: 'true', depends_on: {web: {condition: service_healthy}}}\n";
   top_ += "x-drawproof: {grace: 5s, duration: 5s}\n";
-  expect_calm(1, {"its check ends with code 3"});
+  expect_calm(1, {"its check ends with code 3: no output from"});
 }
 
 // As in release 0.3.0, which has ignored `image`.

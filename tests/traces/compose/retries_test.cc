@@ -159,6 +159,13 @@ TEST_F(Retries, BuyersThatNothingJudgesOrThatBuyNothingAreBlindSpots) {
   expect_calm(0, {"buyer has only read, or has been refused", "nothing checks the stock"});
 }
 
+TEST_F(Retries, ABuyerWhoIsOnlyRefusedUnderFaultsIsNotIdle) {
+  shop();
+  buyer("retries: none");
+  const Ended ended = expect({"test", "--aim", "30", "--seeds", "1..1"}, 0, {"HOLDS"});
+  EXPECT_FALSE(has(ended.out, "has only read")) << ended.out;
+}
+
 TEST_F(Retries, AClientInTheNetworkOfTheHostReachesPublishedPorts) {
   shop("status = 200", "ports: ['127.0.0.1:${PORT:-8080}:80']");
   top_ = "x-drawproof: {retries: requests}\n";

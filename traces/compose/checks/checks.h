@@ -44,6 +44,7 @@ class Checks {
 
   const traces::BlindSpots& blind_spots() const { return blind_spots_; }
   const std::string& error() const { return error_; }  // as in RowJudge::Judgement
+  bool lacks_database() const { return !error_.empty() && reader_.stores().empty(); }
   // Of the first violation, if it is one of these checks. Otherwise null, and empty.
   const faults::Json& subject() const { return subject_; }
   const std::string& double_payer() const { return double_payer_; }

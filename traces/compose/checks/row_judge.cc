@@ -44,7 +44,7 @@ void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
   if (is_unreadable) {
     judgement.blind_spots.insert({.kind = traces::BlindSpot::Kind::unread_rows, .subject = what});
   } else {
-    judgement.findings.push_back({.property = "the checks can be run",
+    judgement.findings.push_back({.property = kChecksCanRun,
                                   .what = cleaned(query.name) + ": " + what,
                                   .signature = cleaned(query.name)});
   }

@@ -13,6 +13,8 @@
 
 namespace compose {
 
+inline constexpr const char* kChecksCanRun = "the checks can be run";
+
 struct RowFinding {
   std::string property;
   std::string what;  // without secrets
