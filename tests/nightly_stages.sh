@@ -302,6 +302,7 @@ boot() { tests/bench/boot/run "$build" "$(size small large)"; }
 
 instructions() {
   tests/setup bench
+  build_targets bench_guests bench_ledger bench_real bench_years forecast_chart  # no other stage builds them
   tests/bench/instructions/run "$build"
 }
 

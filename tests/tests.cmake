@@ -243,13 +243,13 @@ target_link_libraries(bench_ledger PRIVATE drawproof::properties)
 set_target_properties(bench_ledger PROPERTIES UNITY_BUILD OFF)
 file(GLOB bench_years_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/years/*.cc)
 add_executable(bench_years EXCLUDE_FROM_ALL ${bench_years_sources})
-target_link_libraries(bench_years PRIVATE drawproof::lottery)
+target_link_libraries(bench_years PRIVATE drawproof::lottery drawproof::simnet)  # that has Beast
 # The chart of docs/reference/measurements.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
 target_compile_definitions(forecast_chart PRIVATE
   DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(forecast_chart PRIVATE drawproof::lottery)
+target_link_libraries(forecast_chart PRIVATE drawproof::lottery drawproof::simnet)
 # Are drawn numbers random? Needs ent and dieharder.
 file(GLOB randomness_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/system/randomness/*.cc)
 add_executable(randomness_numbers EXCLUDE_FROM_ALL ${randomness_sources})
