@@ -57,9 +57,9 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
 // overlapped.
 std::vector<Schedule> general_variations(const Schedule& schedule);
 std::vector<Schedule> single_variations(const Schedule& schedule);
-// Each request that writes comes before those that wrote while it was under way, as far as it had
-// been sent by then: it may have read before their writes. With the given schedule, this has both
-// orders of two writers that overlap, however many others do.
+// Each request that writes comes before those that wrote while it was under way: it may have read
+// before their writes. It never passes one that has moved before its own sending, so in a chain of
+// overlapping writers some pairs keep their order.
 Schedule with_writers_reversed(const Schedule& schedule);
 // Those in which refused requests count as failed, and have no effect: all of them, then each
 // alone.
