@@ -18,6 +18,11 @@ class FalsePass : public ComposeCommand {
     std::string text = read(file);
     folder_.write(file, text.replace(text.find(from), from.size(), to));
   }
+  // Repairs the project no-fsync.
+  void sync_the_orders() {
+    edit("app/shop.py", "orders.write(order + \"\\n\")",
+         "orders.write(order + \"\\n\"); orders.flush(); __import__(\"os\").sync()");
+  }
   // The trace of the line "See it".
   static std::string trace_in(const Ended& ended) {
     const std::string rest = cli_test::after(ended.out, "drawproof view ");
@@ -104,18 +109,25 @@ TEST_F(FalsePass, TheAimedSearchFindsThatLateRequest) {
   expect({"test", "--aim", "10", "--seeds", "1..1"}, 1, {"of the aimed search", "Paid twice"});
 }
 
-TEST_F(FalsePass, AFaultThatAnotherHasHiddenGetsARunOfItsOwn) {
+TEST_F(FalsePass, TheAimedSearchFindsAFaultThatAnotherCanHide) {
   copy("no-fsync");
-  expect({"test", "--aim", "8", "--seeds", "1..1"}, 0, {"Not alone "});
   expect({"test", "--aim", "200", "--seeds", "1..1"}, 1,
          {"of the aimed search", "power loss on shop"});
+}
+
+TEST_F(FalsePass, AFaultThatHasSharedARunGetsOneOfItsOwn) {
+  copy("no-fsync");
+  sync_the_orders();
+  expect({"test", "--aim", "25", "--seeds", "1..1"}, 0, {"Not alone ", "Not tried "});
+  const Ended whole = expect({"test", "--aim", "200", "--seeds", "1..1"}, 0, {"HOLDS"});
+  EXPECT_FALSE(has(whole.out, "Not alone ")) << whole.out;
+  EXPECT_FALSE(has(whole.out, "Not tried ")) << whole.out;
 }
 
 TEST_F(FalsePass, ProveTriesEachAimedFaultOfAComposeFileAlone) {
   copy("no-fsync");
   expect({"prove", ".", "--only", "calls"}, 1, {"every single aimed fault", "power"});
-  edit("app/shop.py", "orders.write(order + \"\\n\")",
-       "orders.write(order + \"\\n\"); orders.flush(); __import__(\"os\").sync()");
+  sync_the_orders();
   expect({"prove", ".", "--only", "calls"}, 0, {"every single aimed fault", "PROVED"});
 }
 
