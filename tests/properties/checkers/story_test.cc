@@ -26,7 +26,8 @@ INSTANTIATE_TEST_SUITE_P(Story, EachProperty,
 
 TEST(Story, TheTruthHolds) {
   std::map<std::string, std::uint64_t> checks;
-  expect_of_any(4 * kStories, [&] {
+  // So many that the count of L10, which judges only charged purchases, passes with any seed.
+  expect_of_any(8 * kStories, [&] {
     Teller teller(*any_story(), "");
     teller.tell();
     RC_ASSERT(teller.stage().failures() == "");
