@@ -52,6 +52,10 @@ bool says_nothing(const std::string& line) {
       "[0-9]* runs, [0-9]* assertions, *",  // Minitest
       "*HINT:  *",                          // PostgreSQL, after the error
       "*DETAIL:  *",                        // likewise
+      " *Is the server running *",          // libpq, after the error
+      "\\[SQL: *",                          // SQLAlchemy, after the error
+      "\\[parameters: *",                   // likewise
+      "(Background on this error at: *",    // likewise
       "npm ERR!*",
       "npm error*",
       "make*: \\*\\*\\* *",

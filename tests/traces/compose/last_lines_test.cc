@@ -20,6 +20,9 @@ TEST(LastLines, TheReasonIsNotWhatARuntimePrintsAfterIt) {
   for (const auto& [reason, after] : std::initializer_list<std::pair<std::string, std::string>>{
            {"KeyError: 'balcony'", ""},
            {"[1] FATAL:  lock file is empty", "[1] DETAIL:  It is.\n[1] HINT:  Remove it."},
+           {"sqlalchemy.exc.OperationalError: Connection refused",
+            " Is the server running on that host?\n\n(Background on this error at: a page)"},
+           {"sqlalchemy.exc.DataError: too long", "[SQL: SELECT 1]\n[parameters: {}]"},
            {"  a refund is missing", "\n"},
            {"  the seat is sold twice: ada, bob", ""},
            {"--- FAIL: TestRefund (0.00s)", "FAIL\nexit status 1\nFAIL shop 0.01s"},
