@@ -109,11 +109,11 @@ void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Sc
 }
 
 void say_tables(const compose::Proposal& proposal) {
-  say_row("Tables",
-          proposal.tables.empty()
-              ? "no schema was found. The first run lists the tables that the buyers change"
-              : fmt::format("it proposes to compare {} with serial runs",
-                            fmt::join(proposal.tables, ", ")));
+  say_row("Tables", proposal.tables.empty()
+                        ? "none for stock or money was recognised. The first run lists those that "
+                          "the buyers change"
+                        : fmt::format("it proposes to compare {} with serial runs",
+                                      fmt::join(proposal.tables, ", ")));
 }
 
 struct InitOptions {

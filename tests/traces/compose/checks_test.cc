@@ -370,5 +370,14 @@ TEST_F(RowChecks, InitProposesTheTablesOfTheSchema) {
   EXPECT_TRUE(has(read("compose.drawproof.yaml"), "tables: [orders, passes]"));
 }
 
+TEST_F(RowChecks, InitKnowsATableByAColumnOfStockOrMoney) {
+  add("shop", "sleep 1");
+  folder_.write("schema.sql",
+                "CREATE TABLE products (id int, price numeric(8, 2), \"Stock\" int);\n"
+                "CREATE TABLE events (available_seats int); CREATE TABLE photos (stock_id int);\n"
+                "CREATE TABLE tags (name text DEFAULT 'stock'); INSERT INTO tags VALUES (stock)");
+  expect({"init"}, 0, {"proposes to compare events, products with"});
+}
+
 }  // namespace
 }  // namespace compose_command_test
