@@ -53,7 +53,7 @@ constexpr std::array kWordings{
             "Remove them from `faults`"},
     Wording{"server_down",
             "{0} fails even without faults. That does not count, because it has no healthcheck",
-            "Give it one"},
+            "Give it one. If it only starts before what it needs, give it `restart` too"},
     Wording{
         "other_timing",
         "the final checks of the first run have failed, and hold in seed 1 without faults, where "
@@ -84,7 +84,7 @@ constexpr std::array kWordings{
     Wording{"idle_client",
             "{0} has only read, or has been refused, even without faults. So no sale is tested",
             "See what it does with --seed 1 --no-faults --calls. If the database lacks data, load "
-            "it in `post_start`"},
+            "it in `post_start`, and repeat that until the server listens"},
     Wording{"unjudged_client",
             "nothing checks the stock and the orders after faults, because {0} may then fail. The "
             "tables that were seen to change: {1}",
@@ -92,8 +92,14 @@ constexpr std::array kWordings{
     Wording{"stopped_client",
             "{0} still ran long after the faults, and was stopped. So a server that hangs may be "
             "missed",
-            "Give it a time limit for each request, or make `grace` longer"}};
-static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::stopped_client) + 1);
+            "Give it a time limit for each request, or make `grace` longer"},
+    Wording{
+        "refused_with_effect",
+        "a client was refused, but the rows are those of a run that accepts its request: {1}",
+        "Unless that answer means \"already done\", it is a mistake. A server that does not know "
+        "whether it has committed must answer with 5xx"}};
+static_assert(kWordings.size() ==
+              static_cast<std::size_t>(BlindSpot::Kind::refused_with_effect) + 1);
 
 // Those that share a sentence.
 struct SpotGroup {

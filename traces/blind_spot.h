@@ -39,6 +39,7 @@ struct BlindSpot {
     idle_client,           // that client
     unjudged_client,       // those clients; the tables that were written
     stopped_client,        // that client
+    refused_with_effect,   // none; the request
   };
 
   Kind kind = Kind::other;

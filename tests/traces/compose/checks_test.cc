@@ -214,6 +214,40 @@ def buy(name):
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
 }
 
+// Bob's checkout meets Ann's after its commit.
+TEST_F(RowChecks, ARefusalThatHasTakenEffectGetsAWarning) {
+  const auto warns = [this](const std::string& tables, const std::string& before_refusal) {
+    set_up("tables: " + tables, "BEFORE_REFUSAL = '" + before_refusal + R"py('
+lock = _thread.allocate_lock()
+def buy(name):
+    sql(f"INSERT INTO orders (who) VALUES ('{name}')")
+    if not lock.acquire(False):
+        sql(BEFORE_REFUSAL)
+        return '{"error": "no"}'
+    time.sleep(2)
+    lock.release()
+)py");
+    return has(expect_calm(0, {"HOLDS"}).out, "a run that accepts its request: POST /buy/bob");
+  };
+  EXPECT_TRUE(warns("[orders]", "SELECT 1"));
+  expect({"prove", ".", "--only", "orders"}, 6, {"a client was refused"});
+  EXPECT_FALSE(warns("[orders]", "DELETE FROM orders WHERE id = 2"));
+  EXPECT_FALSE(warns("[stock]", "SELECT 1"));
+}
+
+// Ann is refused because Bob comes during her checkout, and Bob because she has the seat.
+TEST_F(RowChecks, ASecondBuyerDoesNotHideARefusalThatHasTakenEffect) {
+  set_up("tables: [stock]", R"py(buyers = []
+def buy(name):
+    buyers.append(name)
+    if sql("SELECT free FROM stock") == [(0,)]: return '{"error": "sold out"}'
+    sql("UPDATE stock SET free = 0")
+    time.sleep(2)
+    return '{"error": "no"}' if buyers[-1] != name else "sold"
+)py");
+  expect_calm(0, {"HOLDS", "a run that accepts its request: POST /buy/ann"});
+}
+
 TEST_F(RowChecks, ARequestThatIsTurnedDownInOtherWordsLeavesTheRunUndecided) {
   const auto answers_a_conflict_with = [this](const std::string& text) {
     set_up("tables: [orders]", "CONFLICT = '" + text + R"py('

@@ -109,7 +109,7 @@ void refuse_missing_search(const System& system, const std::string& only) {
 void require_judged_rows(Proof& proof) {
   using enum traces::BlindSpot::Kind;
   const auto is_unjudged = [](const traces::BlindSpot& it) {
-    return it.kind == unread_rows || it.kind == undecided_rows;
+    return it.kind == unread_rows || it.kind == undecided_rows || it.kind == refused_with_effect;
   };
   if (proof.code == kHolds && std::ranges::any_of(proof.blind_spots, is_unjudged)) {
     proof.code = kInternalError;

@@ -203,6 +203,8 @@ void Checks::answer_serially() {
     answer[kAnswerIsFaithful] = gate_->is_faithful();
     answer[kAnswerWordings] = gate_->wordings();
     answer[kAnswerOvertaken] = gate_->overtaken_by_jobs();
+    answer[kAnswerAccepted] = gate_->accepted();
+    answer[kAnswerRefusals] = gate_->refusals();
     answer[kAnswerTables] = to_json(*tables);
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }

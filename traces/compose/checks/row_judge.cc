@@ -168,6 +168,9 @@ void RowJudge::judge_tables(const rows::Tables& tables, const SerialVerdict& ver
     judgement.blind_spots.insert(
         {.kind = ignored_column, .subject = cleaned(table + "." + column)});
   }
+  for (const std::string& operation : verdict.refused_with_effect) {
+    judgement.blind_spots.insert({.kind = refused_with_effect, .subject = cleaned(operation)});
+  }
   if (verdict.kind == SerialVerdict::Kind::undecided) {
     judgement.blind_spots.insert({.kind = undecided_rows});
   }

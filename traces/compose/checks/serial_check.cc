@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "traces/compose/checks/false_refusals.h"
 #include "traces/compose/checks/serial_runs.h"
 #include "traces/compose/checks/serial_samples.h"
 
@@ -27,9 +28,10 @@ bool has_job_changed_an_answer(const Schedule& schedule, const SerialRun& serial
 
 class SerialSearch {
  public:
-  // Ownership: `runs` and `calls`, which are those of the judged run, outlive it.
-  SerialSearch(const SerialRuns& runs, const std::vector<calls::Call>& calls, SerialSamples samples)
-      : runs_(runs), calls_(calls), samples_(std::move(samples)) {}
+  // Ownership: all outlive it. `calls` are those of the judged run.
+  SerialSearch(const SerialRuns& runs, const std::vector<calls::Call>& calls,
+               SerialSamples& samples)
+      : runs_(runs), calls_(calls), samples_(samples) {}
 
   SerialVerdict judge(const Schedule& schedule) {
     if (samples_.is_first_plainly_equal()) {
@@ -229,7 +231,7 @@ class SerialSearch {
 
   const SerialRuns& runs_;
   const std::vector<calls::Call>& calls_;
-  SerialSamples samples_;
+  SerialSamples& samples_;
   std::map<std::string, bool> tried_;  // by outline: whether the run was faithful
   std::vector<JobPause> job_pauses_;   // of the serial runs from now on
   std::size_t least_distance_ = SIZE_MAX;
@@ -252,9 +254,14 @@ SerialVerdict judge_serially(const Project& project, const trial::Facilities& fa
   if (!first) {
     return {};
   }
-  return SerialSearch(runs, facilities.watch.live().calls(),
-                      SerialSamples(project.tables, own, std::move(*first)))
-      .judge(schedule);
+  const std::size_t usual_refusals = first->refusals;
+  SerialSamples samples(project.tables, own, std::move(*first));
+  SerialVerdict verdict =
+      SerialSearch(runs, facilities.watch.live().calls(), samples).judge(schedule);
+  if (verdict.kind == SerialVerdict::Kind::serial) {
+    verdict.refused_with_effect = refusals_with_effect(runs, samples, schedule, usual_refusals);
+  }
+  return verdict;
 }
 
 }  // namespace compose

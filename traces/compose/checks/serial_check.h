@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "traces/compose/checks/schedule.h"
@@ -26,7 +27,8 @@ struct SerialVerdict {
   Kind kind = Kind::undecided;
   std::vector<rows::Anomaly> anomalies = {};
   bool is_mixture = false;  // the anomalies are then those against the closest serial run
-  std::set<rows::ColumnName> ignored = {};  // as ids or tokens, beyond what the catalog says
+  std::set<rows::ColumnName> ignored = {};         // as ids or tokens, beyond what the catalog says
+  std::set<std::string> refused_with_effect = {};  // see false_refusals.h
 };
 
 // `own`: the tables of Project::tables, and then BankRecords::balances(). `read_at_us`: from when

@@ -293,6 +293,23 @@ Wordings SerialGate::wordings() const {
   return all;
 }
 
+std::set<std::size_t> SerialGate::accepted() const {
+  std::set<std::size_t> places;
+  for (const auto& [place, wording] : wordings()) {
+    const calls::Call& call = calls_[passed_.at(place)];
+    if (!is_refused(call) && !has_failed(call, {.is_heard = true})) {
+      places.insert(place);
+    }
+  }
+  return places;
+}
+
+std::size_t SerialGate::refusals() const {
+  return static_cast<std::size_t>(std::ranges::count_if(calls_, [this](const calls::Call& it) {
+    return it.protocol == calls::Protocol::http && clients_.contains(it.caller) && is_refused(it);
+  }));
+}
+
 bool SerialGate::is_faithful() const {
   for (std::size_t i = 0; i < schedule_.size(); ++i) {
     if (is_expected(i) && schedule_[i].has_written &&

@@ -36,6 +36,10 @@ class SerialGate {
   bool is_faithful() const;
   // Of the answers to the clients' requests that it has let through. A bank reads no words.
   Wordings wordings() const;
+  // The places of those whose answer is neither a refusal nor a failure.
+  std::set<std::size_t> accepted() const;
+  // How many of the clients' requests were refused, also of those that the schedule lacks.
+  std::size_t refusals() const;
 
  private:
   // A request that waits for its turn.

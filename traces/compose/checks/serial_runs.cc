@@ -76,7 +76,9 @@ std::optional<SerialRun> SerialRuns::ask(const traces::Trace& recipe,
                    .start = rows::tables_from(answer->at(kAnswerStart)),
                    .is_faithful = answer->at(kAnswerIsFaithful).get<bool>(),
                    .wordings = answer->at(kAnswerWordings).get<Wordings>(),
-                   .overtaken = answer->at(kAnswerOvertaken).get<std::vector<std::size_t>>()};
+                   .overtaken = answer->at(kAnswerOvertaken).get<std::vector<std::size_t>>(),
+                   .accepted = answer->at(kAnswerAccepted).get<std::set<std::size_t>>(),
+                   .refusals = answer->at(kAnswerRefusals).get<std::size_t>()};
 }
 
 traces::Trace without_faults(traces::Trace recipe) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "traces/compose/checks/late_jobs.h"
@@ -20,6 +21,8 @@ inline constexpr const char* kAskReadAt = "read_at_us";          // not before
 inline constexpr const char* kAskJobPauses = "job_pauses";       // optional; see late_jobs.h
 inline constexpr const char* kAnswerWordings = "wordings";       // see other_answers.h
 inline constexpr const char* kAnswerOvertaken = "overtaken";     // by jobs; see SerialGate
+inline constexpr const char* kAnswerAccepted = "accepted";       // see SerialGate
+inline constexpr const char* kAnswerRefusals = "refusals";       // likewise
 inline constexpr const char* kAnswerTables = "tables";
 inline constexpr const char* kAnswerIsFaithful = "is_faithful";  // see SerialGate
 inline constexpr const char* kAnswerStart = "start";             // only for an empty schedule
@@ -30,6 +33,8 @@ struct SerialRun {
   bool is_faithful = false;
   Wordings wordings;
   std::vector<std::size_t> overtaken;  // places in the schedule
+  std::set<std::size_t> accepted;      // likewise
+  std::size_t refusals = 0;
 };
 
 // Each function returns null if the run has died, or has other columns than the judged one.

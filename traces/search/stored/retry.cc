@@ -344,6 +344,7 @@ class Retrier {
     const auto hiding = std::ranges::find_if(run.blind_spots, [this](const traces::BlindSpot& it) {
       using enum traces::BlindSpot::Kind;
       return it.kind == spared_file || it.kind == unread_rows || it.kind == undecided_rows ||
+             it.kind == refused_with_effect ||
              ((it.kind == similar_charges || it.kind == uncompared_payment) &&
               stored_.verdict.message.starts_with("Paid twice"));
     });
