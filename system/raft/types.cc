@@ -26,8 +26,9 @@ void append_list(std::string& text, char tag, const std::vector<NodeId>& ids) {
 
 // Each record of the log begins with a configuration, and its ids mostly have one digit.
 std::from_chars_result parse_id(const char* at, const char* end, NodeId& id) {
-  if (*at >= '0' && *at <= '9' && (at + 1 == end || at[1] == ',')) {
-    id = static_cast<NodeId>(*at - '0');
+  const auto digit = static_cast<unsigned char>(*at - '0');
+  if (digit <= 9 && (at + 1 == end || at[1] == ',')) {
+    id = digit;
     return {at + 1, std::errc()};
   }
   return std::from_chars(at, end, id);
