@@ -10,7 +10,7 @@ bool is_refused_after_a_write(const Scheduled& it) {
   return it.is_refused && !it.has_failed && it.asks_for_write && it.has_written;
 }
 
-// Two buyers who want the same thing may then only have changed places.
+// Two clients who want the same thing may then only have changed places.
 bool refuses_another(const Schedule& schedule, const SerialRun& serial) {
   return std::ranges::any_of(serial.wordings, [&](const auto& answered) {
     const Scheduled& request = schedule.at(answered.first);
@@ -20,7 +20,7 @@ bool refuses_another(const Schedule& schedule, const SerialRun& serial) {
 }
 
 // They may have written only to tables that are not compared. All are left out together, because
-// another refused buyer would take the place of one.
+// another refused client would take the place of one.
 bool have_refused_changed_the_rows(const SerialRuns& runs, SerialSamples& samples,
                                    const Schedule& schedule) {
   std::optional<SerialRun> without = runs.following(without_refused(schedule).at(0), {});
