@@ -146,23 +146,26 @@ env::awaitable<rpc::HttpResponse> Edge::answer(rpc::HttpRequest request) {
   if (!user.empty() && !request.target.starts_with(kAssets)) {  // phones count by their connection
     presence_.saw(user, env_.now());
   }
-  if (request.method == "GET") {
-    if (std::optional<rpc::HttpResponse> known = known_result(request)) {
-      co_return std::move(*known);
+  std::string pass = room_.exists() ? room_.renewed(user, request.header(kPassHeader)) : "";
+  if (room_.exists() && pass.empty() && request.method != "GET" &&
+      importance_of(request) == traffic::Importance::reserve) {
+    WaitingRoom::Answer answer =
+        room_.enter(user, request.header(kPassHeader), request.header(kPlaceHeader));
+    if (answer.pass.empty()) {
+      co_return wait_there(answer.place);
     }
-    co_return co_await cache_.get(std::move(request));
+    pass = std::move(answer.pass);
   }
-  if (!room_.exists() || importance_of(request) != traffic::Importance::reserve) {
-    co_return co_await serve(std::move(request));
+  std::optional<rpc::HttpResponse> response;
+  if (request.method != "GET") {
+    response = co_await serve(std::move(request));
+  } else if (response = known_result(request); !response) {
+    response = co_await cache_.get(std::move(request));
   }
-  const WaitingRoom::Answer answer =
-      room_.enter(user, request.header(kPassHeader), request.header(kPlaceHeader));
-  if (answer.pass.empty()) {
-    co_return wait_there(answer.place);
+  if (!pass.empty() && !response->header("cache-control").starts_with("public")) {
+    response->headers.insert_or_assign(std::string(kPassHeader), std::move(pass));
   }
-  rpc::HttpResponse response = co_await serve(std::move(request));
-  response.headers.insert_or_assign(std::string(kPassHeader), answer.pass);
-  co_return response;
+  co_return std::move(*response);
 }
 
 void Edge::learn(const Pushed& message) {

@@ -25,8 +25,19 @@ WaitingRoom::WaitingRoom(env::Env& env, WaitingRoomOptions options)
 
 void WaitingRoom::set_share(std::int64_t share) {
   refill();
+  if (env_.now() > share_until_) {
+    past_outage_ = outage();
+    past_outage_counts_until_ = env_.now() + std::chrono::microseconds(kPassLives_us);
+  }
   share_ = share;
   share_until_ = env_.now() + kAdmissionLease;
+}
+
+env::Duration WaitingRoom::outage() const {
+  const env::Instant now = env_.now();
+  const bool has_lapsed = share_until_ != env::Instant{} && now > share_until_;
+  return (now < past_outage_counts_until_ ? past_outage_ : env::Duration{}) +
+         (has_lapsed ? now - share_until_ : env::Duration{});
 }
 
 void WaitingRoom::refill() {
@@ -79,6 +90,13 @@ std::string WaitingRoom::admit(const std::string& user) {
   const UserAdmitted admitted{std::string(env_.host_name()), user, options_.limit};
   env_.emit(admitted);
   return token("pass", user, now_us() + kPassLives_us);
+}
+
+std::string WaitingRoom::renewed(const std::string& user, const std::string& pass) const {
+  const std::int64_t left_us = time_in("pass", user, pass) - now_us();
+  const bool is_due =
+      left_us + outage() / std::chrono::microseconds(1) > 0 && left_us < kPassLives_us / 2;
+  return is_due ? token("pass", user, now_us() + kPassLives_us) : std::string();
 }
 
 WaitingRoom::Answer WaitingRoom::enter(const std::string& user, const std::string& pass,

@@ -1,6 +1,8 @@
 // The waiting room in front of the sale: when more users want tickets than the ledger can sell to,
 // they get in one after the other, in the order in which they came. Who is in gets a pass, and is
-// not sent back; paying needs none.
+// not sent back; paying needs none. A pass lasts five minutes, so that it does not count in the
+// next rush. An outage may hold up a purchase for longer. So a pass is renewed while its owner goes
+// on asking, and the time in which an edge hears from no controller does not count against it.
 //
 // A place is a signed time of arrival. So a user keeps it when he moves to another edge, or when an
 // edge forgets everybody. It is bound to his account. Users who are silent do not hold up the
@@ -48,6 +50,8 @@ class WaitingRoom {
   };
   // `pass` and `place`: what his browser brings, as it got it; may be empty or forged.
   Answer enter(const std::string& user, const std::string& pass, const std::string& place);
+  // A new pass for one that is good and in the second half of its life; otherwise empty.
+  std::string renewed(const std::string& user, const std::string& pass) const;
 
   // Users who wait and have asked lately.
   std::int64_t waiting() const;
@@ -64,6 +68,8 @@ class WaitingRoom {
                        const std::string& token) const;
   std::int64_t now_us() const;
   void refill();
+  // For how long this edge has lately been out of touch with the controllers.
+  env::Duration outage() const;
   std::int64_t ahead_of(const std::string& user) const;
   std::string admit(const std::string& user);
 
@@ -72,6 +78,8 @@ class WaitingRoom {
   const crypto::Signer signer_;
   std::int64_t share_ = 0;
   env::Instant share_until_{};
+  env::Duration past_outage_{};
+  env::Instant past_outage_counts_until_{};
   std::int64_t credit_ = 0;  // admissions that are due, times 10,000
   env::Instant refilled_at_{};
   std::map<std::string, Place> queue_;          // by user

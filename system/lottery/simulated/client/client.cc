@@ -238,6 +238,8 @@ env::awaitable<env::Result<rpc::HttpResponse>> Client::ask(rpc::HttpRequest requ
   const bool holds = request.target == kHoldsPath;
   if (holds) {
     request.headers.emplace(kPlaceHeader, progress_.place);
+  }
+  if (holds || !progress_.pass.empty()) {  // any request may get it renewed
     request.headers.emplace(kPassHeader, progress_.pass);
   }
   const env::Instant begin = env_.now();

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <utility>
 
 #include "tests/system/lottery/services_world.h"
 
@@ -102,6 +103,30 @@ TEST_F(EdgeTest, ForwardsARequestAndItsResponseAsTheyAre) {
   EXPECT_EQ(got.header(kKeyHeader), "k1");
   EXPECT_EQ(got.body, "{\"count\":1}");
   EXPECT_EQ(response.body, arrivals[0].server);
+}
+
+TEST_F(EdgeTest, AnyRequestKeepsAPassIntoTheSaleAlive) {
+  world.add("gate", [](env::Env& env) {
+    return Edge::start(env, {.apps = {{{"app-1", kHttpPort}}}, .room = {"secret", 20, 1}});
+  });
+  world.run_for(seconds(5));
+  std::string pass;
+  const auto ask = [&](const std::string& method, const std::string& target) {
+    rpc::HttpRequest request = request_of("ann", "k1");
+    request.method = method;
+    request.target = target;
+    request.headers.emplace(kPassHeader, pass);
+    return world.request("gate", request).header(kPassHeader);
+  };
+  pass = ask("POST", "/v1/holds");
+  for (const auto& [method, target] :
+       {std::pair{"POST", "/v1/purchases/p1.0/pay"}, std::pair{"GET", "/v1/purchases/p1.0"}}) {
+    world.run_for(seconds(200));
+    const std::string old = std::exchange(pass, ask(method, target));
+    ASSERT_NE(pass, "") << target;
+    EXPECT_NE(pass, old) << target;
+  }
+  EXPECT_EQ(ask("POST", "/v1/holds"), pass);
 }
 
 TEST_F(EdgeTest, AUserStaysWithOneServerAndUsersAreSpread) {

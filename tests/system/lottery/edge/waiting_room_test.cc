@@ -84,5 +84,31 @@ TEST_F(WaitingRoomTest, PassesAndPlacesAreBoundToTheAccountAndGoodAtEveryEdge) {
   EXPECT_NE(other.enter("ann", pass, "").pass, pass) << "it has an end";
 }
 
+TEST_F(WaitingRoomTest, APassIsRenewedOnlyForItsOwnerAndBeforeItsEnd) {
+  machines.run(5s);
+  const std::string first = room.enter("ann", "", "").pass;
+  WaitingRoom other(machines.right(), options());
+  EXPECT_EQ(other.renewed("ann", first), "") << "it is still new";
+  machines.run(4min);
+  EXPECT_EQ(other.renewed("bob", first), "");
+  const std::string second = other.renewed("ann", first);
+  ASSERT_NE(second, "");
+  machines.run(4min);
+  EXPECT_EQ(other.renewed("ann", first), "");
+  EXPECT_EQ(other.enter("ann", second, "").pass, second);
+}
+
+TEST_F(WaitingRoomTest, AnOutageOfTheEdgeDoesNotCountAgainstAPass) {
+  wait({}, 5);
+  const std::string pass = room.enter("ann", "", "").pass;
+  machines.run(10min);
+  EXPECT_NE(room.renewed("ann", pass), "") << "before the controller is heard again";
+  EXPECT_EQ(room.renewed("bob", pass), "");
+  wait({}, 280);
+  EXPECT_NE(room.renewed("ann", pass), "");
+  wait({}, 30);
+  EXPECT_EQ(room.renewed("ann", pass), "");
+}
+
 }  // namespace
 }  // namespace lottery_test
