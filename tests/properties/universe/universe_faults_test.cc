@@ -216,6 +216,19 @@ TEST(UniverseFaults, WhatBreaksThePromisesOfAMajorityDoesHarm) {
   }
 }
 
+TEST(UniverseFaults, APauseThatOutlastsAPassSendsNobodyBackToTheQueue) {
+  Scenario scenario = load_scenario("returning_buyers");
+  scenario.users = 16;
+  scenario.duration_s = 340;
+  for (const std::vector<std::string>& hosts :
+       {std::vector<std::string>{"bank"}, {"edge-1", "edge-2", "edge-3"}}) {
+    for (std::uint64_t seed = 1; seed <= 2; ++seed) {
+      const faults::Plan plan = plan_of({on(hosts, Kind::pause, 20'000, 305'000)});
+      EXPECT_EQ(run(scenario, seed, plan).verdict, Verdict::holds) << hosts[0] << " " << seed;
+    }
+  }
+}
+
 TEST(UniverseFaults, AFlipPastTheChecksumDoesHarm) {
   Fault flip = on(kMajority, Kind::flip, 5000, 50'000, 30'000);
   flip.checksum = false;
