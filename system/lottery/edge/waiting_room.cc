@@ -25,19 +25,23 @@ WaitingRoom::WaitingRoom(env::Env& env, WaitingRoomOptions options)
 
 void WaitingRoom::set_share(std::int64_t share) {
   refill();
-  if (env_.now() > share_until_) {
-    past_outage_ = outage();
-    past_outage_counts_until_ = env_.now() + std::chrono::microseconds(kPassLives_us);
+  if (share_until_ != env::Instant{} && env_.now() > share_until_) {
+    while (!outages_.empty() && has_ended(outages_.front().until)) {
+      outages_.erase(outages_.begin());
+    }
+    outages_.push_back({share_until_, env_.now()});
   }
   share_ = share;
   share_until_ = env_.now() + kAdmissionLease;
 }
 
-env::Duration WaitingRoom::outage() const {
-  const env::Instant now = env_.now();
-  const bool has_lapsed = share_until_ != env::Instant{} && now > share_until_;
-  return (now < past_outage_counts_until_ ? past_outage_ : env::Duration{}) +
-         (has_lapsed ? now - share_until_ : env::Duration{});
+bool WaitingRoom::has_ended(env::Instant made) const {
+  const bool has_heard = share_until_ != env::Instant{};
+  env::Duration age = (has_heard ? std::min(env_.now(), share_until_) : env_.now()) - made;
+  for (const Outage& outage : outages_) {
+    age -= std::max(env::Duration{}, outage.until - std::max(outage.from, made));
+  }
+  return age >= std::chrono::microseconds(kPassLives_us);
 }
 
 void WaitingRoom::refill() {
@@ -93,9 +97,10 @@ std::string WaitingRoom::admit(const std::string& user) {
 }
 
 std::string WaitingRoom::renewed(const std::string& user, const std::string& pass) const {
-  const std::int64_t left_us = time_in("pass", user, pass) - now_us();
-  const bool is_due =
-      left_us + outage() / std::chrono::microseconds(1) > 0 && left_us < kPassLives_us / 2;
+  const std::int64_t ends_us = time_in("pass", user, pass);
+  const std::int64_t age_us = now_us() - (ends_us - kPassLives_us);
+  const bool is_due = ends_us != 0 && age_us > kPassLives_us / 2 &&
+                      !has_ended(env_.now() - std::chrono::microseconds(age_us));
   return is_due ? token("pass", user, now_us() + kPassLives_us) : std::string();
 }
 

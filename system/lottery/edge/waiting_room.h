@@ -1,8 +1,9 @@
 // The waiting room in front of the sale: when more users want tickets than the ledger can sell to,
 // they get in one after the other, in the order in which they came. Who is in gets a pass, and is
-// not sent back; paying needs none. A pass lasts five minutes, so that it does not count in the
-// next rush. An outage may hold up a purchase for longer. So a pass is renewed while its owner goes
-// on asking, and the time in which an edge hears from no controller does not count against it.
+// not sent back; paying needs none. A pass ends five minutes after it was made, so that who has
+// left waits again in the next rush. An outage may hold up a purchase for longer. So a pass is
+// renewed while its owner goes on asking, and the time in which an edge hears from no controller
+// does not count against it.
 //
 // A place is a signed time of arrival. So a user keeps it when he moves to another edge, or when an
 // edge forgets everybody. It is bound to his account. Users who are silent do not hold up the
@@ -17,6 +18,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "system/crypto/signer.h"
 #include "system/env/env.h"
@@ -62,14 +64,19 @@ class WaitingRoom {
     env::Instant seen{};  // the latest sign of life
   };
 
+  struct Outage {  // a time in which this edge heard from no controller
+    env::Instant from{};
+    env::Instant until{};
+  };
+
   std::string token(std::string_view kind, const std::string& user, std::int64_t at_us) const;
   // The time in the token; 0 when it was not made for this user.
   std::int64_t time_in(std::string_view kind, const std::string& user,
                        const std::string& token) const;
   std::int64_t now_us() const;
   void refill();
-  // For how long this edge has lately been out of touch with the controllers.
-  env::Duration outage() const;
+  // Whether a pass that was made then has ended, if outages are not counted.
+  bool has_ended(env::Instant made) const;
   std::int64_t ahead_of(const std::string& user) const;
   std::string admit(const std::string& user);
 
@@ -78,9 +85,8 @@ class WaitingRoom {
   const crypto::Signer signer_;
   std::int64_t share_ = 0;
   env::Instant share_until_{};
-  env::Duration past_outage_{};
-  env::Instant past_outage_counts_until_{};
-  std::int64_t credit_ = 0;  // admissions that are due, times 10,000
+  std::vector<Outage> outages_;  // those that are over, while they may matter to a pass
+  std::int64_t credit_ = 0;      // admissions that are due, times 10,000
   env::Instant refilled_at_{};
   std::map<std::string, Place> queue_;          // by user
   std::map<std::string, env::Instant> inside_;  // who was let in here, and when

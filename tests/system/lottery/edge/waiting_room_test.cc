@@ -104,9 +104,30 @@ TEST_F(WaitingRoomTest, AnOutageOfTheEdgeDoesNotCountAgainstAPass) {
   machines.run(10min);
   EXPECT_NE(room.renewed("ann", pass), "") << "before the controller is heard again";
   EXPECT_EQ(room.renewed("bob", pass), "");
-  wait({}, 280);
+}
+
+TEST_F(WaitingRoomTest, SeveralOutagesAddUpAndThePassEndsAfterThem) {
+  wait({}, 5);
+  const std::string pass = room.enter("ann", "", "").pass;
+  for (int outage = 0; outage < 3; ++outage) {
+    machines.run(6min);
+    wait({}, 1);
+  }
+  wait({}, 270);
   EXPECT_NE(room.renewed("ann", pass), "");
   wait({}, 30);
+  EXPECT_EQ(room.renewed("ann", pass), "");
+}
+
+TEST_F(WaitingRoomTest, AnOutageDoesNotLengthenALaterPass) {
+  wait({}, 5);
+  machines.run(10min);
+  wait({}, 5);
+  const std::string pass = room.enter("ann", "", "").pass;
+  ASSERT_NE(pass, "");
+  wait({}, 240);
+  machines.run(10s);
+  wait({}, 70);
   EXPECT_EQ(room.renewed("ann", pass), "");
 }
 
