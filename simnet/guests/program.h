@@ -155,6 +155,7 @@ struct Program {
   std::string more_hosts = {};  // lines for /etc/hosts
   // Ports of 127.0.0.1 that lead to a port of another host, as those that Docker publishes.
   std::map<std::uint16_t, boost::asio::ip::tcp::endpoint> forwarded_ports = {};
+  std::set<std::string> read_only_mounts = {};  // some of `mounts`, and "/" for all that is in none
 };
 
 // Whether this entry of World::aborts() is about a guest that had to be stopped.

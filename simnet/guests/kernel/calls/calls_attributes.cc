@@ -60,7 +60,7 @@ long access_at(Process& process, int at, Path path, int wanted, int flags) {
   struct stat status{};
   const long error = status_at(process, at, path, status, flags);
   if (error == 0 && (wanted & W_OK) != 0 && !means_descriptor(at, path, flags)) {
-    require(!is_read_only(path_at(process, at, path, flags)), EROFS);
+    require(!process.kernel.files.is_read_only(path_at(process, at, path, flags)), EROFS);
   }
   return error != 0 || (wanted & X_OK) == 0 || (status.st_mode & 0111) != 0 ? error : -EACCES;
 }

@@ -59,6 +59,7 @@ FileSystem::FileSystem(Machine machine, const Program& program, MakeUp make_up,
             path.ends_with('/') ? S_IFDIR | 0755 : installed_mode(content));
   }
   install_folder(program.folder + "/");
+  protect_mounts(program);
 }
 
 std::string FileSystem::resolve(const std::string& folder, std::string_view path, LastLink last) {
@@ -255,6 +256,7 @@ std::shared_ptr<DiskFile> FileSystem::make(const std::string& path, mode_t mode,
   require(!find(path), EEXIST);
   require(!path.starts_with("/sys/") || !find(folder_above(path)), EROFS);
   require(find(folder_above(path)) && !path.starts_with("/proc/"), ENOENT);
+  require(!is_in_read_only_mount(path), EROFS);
   const auto made = open_on_disk(S_ISDIR(mode) ? folder_name(path) : path, true);
   made->notes().mode = mode;
   made->notes().user = owner.user;
@@ -300,7 +302,8 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
     return open_folder(path);
   }
   require(!S_ISSOCK(found.st_mode) && path != kTerminalPath, ENXIO);
-  require(!writes || !is_read_only(path), EROFS);
+  // Devices and named pipes can be written in any mount.
+  require(!writes || !S_ISREG(found.st_mode) || !is_read_only(path), EROFS);
   if (!on_disk(path)) {
     if (!writes || !S_ISREG(found.st_mode) || path.starts_with("/proc/")) {
       return lower_.open(path, flags & O_ACCMODE);
@@ -331,6 +334,7 @@ std::shared_ptr<OpenFile> FileSystem::open(const std::string& path, int flags) {
 void FileSystem::link(const std::string& from, const std::string& to) {
   require(!S_ISDIR(status(from).st_mode), EPERM);
   require(!find(to), EEXIST);
+  require(!is_in_read_only_mount(to), EROFS);
   require(&mount_of(from) == &mount_of(to), EXDEV);
   copy_to_disk(from);
   succeed(mount_of(to).disk.link(from, to));
@@ -343,6 +347,7 @@ void FileSystem::remove(const std::string& path, bool is_folder) {
   const struct stat removed = status(path);
   require(S_ISDIR(removed.st_mode) == is_folder, is_folder ? ENOTDIR : EISDIR);
   require(path != "/", EBUSY);
+  require(!is_in_read_only_mount(path), EROFS);
   require(!is_folder || names_in(path).empty(), ENOTEMPTY);
   known_folders_.erase(path);
   hide_below(path);
@@ -373,6 +378,7 @@ void FileSystem::rename_folder(const std::string& from, const std::string& to) {
 
 void FileSystem::rename(const std::string& from, const std::string& to) {
   const struct stat moved = status(from);
+  require(!is_in_read_only_mount(from) && !is_in_read_only_mount(to), EROFS);
   const std::optional<struct stat> replaced = find(to);
   if (replaced && replaced->st_ino == moved.st_ino) {
     return;

@@ -20,11 +20,6 @@ namespace guests::kernel {
 
 enum class LastLink { followed, kept };
 
-// As in a container, the kernel's settings cannot be changed.
-inline bool is_read_only(const std::string& path) {
-  return path.starts_with("/sys/") || path.starts_with("/proc/sys/");
-}
-
 class FileSystem {
  public:
   // `wait`: lets the calling thread wait for the disk.
@@ -41,6 +36,8 @@ class FileSystem {
   struct stat status(const std::string& path);
   std::string target_of(const std::string& link);
   std::vector<std::string> names_in(const std::string& folder);
+  // In a read-only mount, or a setting of the kernel, which a container cannot change.
+  bool is_read_only(const std::string& path) const;
 
   // Of the flags, the access, O_TRUNC, O_DIRECTORY, O_PATH and O_CREAT count. It creates nothing.
   std::shared_ptr<OpenFile> open(const std::string& path, int flags);
@@ -68,6 +65,8 @@ class FileSystem {
 
  private:
   void mount_all(const Program& program);
+  void protect_mounts(const Program& program);
+  bool is_in_read_only_mount(const std::string& path) const;
   void publish(const std::string& path);
   Mount& mount_of(const std::string& path);
   bool on_disk(const std::string& name);
@@ -89,6 +88,8 @@ class FileSystem {
   LowerFiles lower_;
   // By the path of each mount, whether it is in memory. Empty if none is.
   std::map<std::string, bool> is_in_memory_;
+  // By the path of each mount, whether it is read-only. Empty if none is.
+  std::map<std::string, bool> is_read_only_;
   std::optional<SharedView> shared_;
   std::set<std::string> known_folders_;  // which saves resolve() most of its work
   std::vector<std::weak_ptr<Folder>> open_folders_;

@@ -1,4 +1,6 @@
 // The mounts of a FileSystem, and the folders that it shares with other hosts.
+#include <ranges>
+
 #include "simnet/digest.h"
 #include "simnet/guests/disk_names.h"
 #include "simnet/guests/kernel/files/file_system.h"
@@ -46,6 +48,35 @@ void FileSystem::mount_all(const Program& program) {
   for (const auto& [written, real_path] : mounts) {
     place_for(written);  // a shared folder may lack the way to a mount below it
   }
+}
+
+// It comes last, because the mount points and Program::files must be made first.
+void FileSystem::protect_mounts(const Program& program) {
+  if (program.read_only_mounts.empty()) {
+    return;
+  }
+  std::map<std::string, bool> is_read_only{
+      {"/", program.read_only_mounts.contains("/")}, {"/dev", false}, {"/proc", false}};
+  for (const std::string& written : program.memory_folders) {
+    is_read_only[place_for(written)] = false;
+  }
+  for (const auto& [written, real_path] : program.mounts) {
+    is_read_only[place_for(written)] = program.read_only_mounts.contains(written);
+  }
+  is_read_only_ = std::move(is_read_only);
+}
+
+bool FileSystem::is_in_read_only_mount(const std::string& path) const {
+  for (const auto& [folder, is_read_only] : std::views::reverse(is_read_only_)) {
+    if (folder == "/" || is_within(path, folder)) {
+      return is_read_only;
+    }
+  }
+  return false;
+}
+
+bool FileSystem::is_read_only(const std::string& path) const {
+  return path.starts_with("/sys/") || path.starts_with("/proc/sys/") || is_in_read_only_mount(path);
 }
 
 void FileSystem::publish(const std::string& path) {
