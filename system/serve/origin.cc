@@ -7,8 +7,8 @@
 #include <filesystem>
 
 #include "system/replica/log.h"
-#include "system/serve/backup/read_only_disk.h"
 #include "system/store/database.h"
+#include "system/store/read_only_disk.h"
 
 namespace serve {
 namespace {
@@ -43,7 +43,7 @@ std::int64_t figure_of(const std::string& file, const char* table, const char* s
   if (!std::filesystem::exists(file)) {
     return 0;
   }
-  const ReadOnlyDisk disk;
+  const store::ReadOnlyDisk disk;
   store::Database database(disk.file(file));
   if (!database.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step()) {
     return 0;
@@ -120,7 +120,8 @@ void require_same_age(const std::string& ledger, const std::string& bank) {
                   "SELECT max(CAST(substr(reference, 2) AS INTEGER)) FROM outcomes WHERE number > "
                   "(SELECT max(number) FROM outcomes) - 10000");
     if (paid != 0) {
-      const raft::Index last = replica::read_head(ReadOnlyDisk().file(ledger + "/log")).last_index;
+      const raft::Index last =
+          replica::read_head(store::ReadOnlyDisk().file(ledger + "/log")).last_index;
       require_no_less(ledger, "entry", static_cast<std::int64_t>(last), bank, paid);
     }
     require_no_less(bank, "payment",

@@ -12,8 +12,8 @@
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
 #include "system/serve/backup/new_folder.h"
-#include "system/serve/backup/read_only_disk.h"
 #include "system/store/database.h"
+#include "system/store/read_only_disk.h"
 
 namespace serve {
 namespace {
@@ -33,7 +33,7 @@ bool has_rows(const std::string& ledger, const std::string& table) {
   if (!std::filesystem::exists(ledger + "/books.db")) {
     return false;
   }
-  ReadOnlyDisk disk;
+  store::ReadOnlyDisk disk;
   store::Database books(disk.file(ledger + "/books.db"));
   return books.query("SELECT 1 FROM sqlite_schema WHERE name = ?1", table).step() &&
          books.query("SELECT 1 FROM " + table).step();
@@ -67,7 +67,7 @@ bool any_entry_after(raft::Index applied, const env::DatabaseFile& file, const P
 }
 
 bool log_adds_provider(const std::string& ledger) {
-  ReadOnlyDisk disk;
+  store::ReadOnlyDisk disk;
   store::Database books(disk.file(ledger + "/books.db"));
   const std::int64_t applied =
       store::version_of(books) == 0 ? 0 : lottery::read_meta(books, "applied_index");
@@ -82,7 +82,7 @@ bool log_adds_provider(const std::string& ledger) {
 
 // Only the rules know which commands leave a notification.
 bool has_notified(const std::string& ledger) {
-  ReadOnlyDisk disk;
+  store::ReadOnlyDisk disk;
   store::Database books(disk.file(ledger + "/books.db"));
   lottery::LedgerState state(books);
   state.only_look();

@@ -8,11 +8,11 @@
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
 #include "system/serve/backup/backup.h"
-#include "system/serve/backup/read_only_disk.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/origin.h"
 #include "system/serve/words.h"
 #include "system/store/archive.h"
+#include "system/store/read_only_disk.h"
 
 namespace serve {
 namespace {
@@ -254,7 +254,7 @@ class Examiner {
   }
 
   const DataFolder folder_;
-  ReadOnlyDisk disk_;
+  store::ReadOnlyDisk disk_;
   const Depth depth_;
   std::optional<Secrets> secrets_;
   bool has_peers_ = false;  // its ledger

@@ -9,10 +9,10 @@
 #include "system/lottery/rules/ledger_state.h"
 #include "system/replica/log.h"
 #include "system/rpc/codec.h"
-#include "system/serve/backup/read_only_disk.h"
 #include "system/serve/currency.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/origin.h"
+#include "system/store/read_only_disk.h"
 
 namespace serve {
 namespace {
@@ -59,7 +59,7 @@ class RemainsReader {
   }
 
   void read_journal(const std::string& folder) {
-    const ReadOnlyDisk disk;
+    const store::ReadOnlyDisk disk;
     store::Database journal(disk.file(folder + "/journal.db"));
     store::Query row = journal.query("SELECT payload FROM notifications WHERE kind = 'paid_out'");
     while (row.step()) {
@@ -69,7 +69,7 @@ class RemainsReader {
   }
 
   void read_books(const std::string& folder) {
-    const ReadOnlyDisk disk;
+    const store::ReadOnlyDisk disk;
     store::Database books(disk.file(folder + "/books.db"));
     lottery::LedgerState ledger(books);
     attempt(folder + "/log-1", [&] { catch_up(ledger, disk.file(folder + "/log")); });

@@ -1,15 +1,14 @@
-#include "system/serve/backup/read_only_disk.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <random>
 
-#include "system/serve/secrets.h"
 #include "system/store/plain_file.h"
+#include "system/store/read_only_disk.h"
 #include "tests/support/folder.h"
 
-namespace serve {
+namespace store {
 namespace {
 
 TEST(ReadOnlyDisk, ActsLikeADiskAndChangesNoFile) {
@@ -24,7 +23,7 @@ TEST(ReadOnlyDisk, ActsLikeADiskAndChangesNoFile) {
     std::string model = stored;
     const ReadOnlyDisk disk;
     for (int step = 0; step < 20; ++step) {
-      store::PlainFile file(disk.file(folder.file("file")));
+      PlainFile file(disk.file(folder.file("file")));
       const std::size_t at = random() % 20'000;
       if (random() % 3 == 0) {
         file.truncate(at);
@@ -38,11 +37,11 @@ TEST(ReadOnlyDisk, ActsLikeADiskAndChangesNoFile) {
       const std::size_t from = random() % (model.size() + 1);
       ASSERT_EQ(file.read(from, 30'000), model.substr(from)) << round << ", " << step;
     }
-    store::PlainFile(disk.file(folder.file("new"))).write(0, "x");
-    EXPECT_EQ(read_file(folder.file("file")), stored);
+    PlainFile(disk.file(folder.file("new"))).write(0, "x");
+    EXPECT_EQ(PlainFile({folder.file("file"), "unix"}).read(0, 30'000), stored);
     EXPECT_FALSE(std::filesystem::exists(folder.file("new")));
   }
 }
 
 }  // namespace
-}  // namespace serve
+}  // namespace store

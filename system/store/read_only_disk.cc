@@ -1,4 +1,4 @@
-#include "system/serve/backup/read_only_disk.h"
+#include "system/store/read_only_disk.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -12,7 +12,7 @@
 
 #include "system/store/error.h"
 
-namespace serve {
+namespace store {
 
 // A file on the disk, with the blocks that were written laid over it.
 class ReadOnlyDisk::File {
@@ -172,10 +172,10 @@ ReadOnlyDisk::ReadOnlyDisk()
     return SQLITE_OK;
   };
   if (const int code = sqlite3_vfs_register(&vfs_, 0); code != SQLITE_OK) {
-    throw store::Error(code, sqlite3_errstr(code));
+    throw Error(code, sqlite3_errstr(code));
   }
 }
 
 ReadOnlyDisk::~ReadOnlyDisk() { sqlite3_vfs_unregister(&vfs_); }
 
-}  // namespace serve
+}  // namespace store

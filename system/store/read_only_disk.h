@@ -10,7 +10,7 @@
 
 #include "system/env/env.h"
 
-namespace serve {
+namespace store {
 
 // An SQLite VFS. It takes no locks. REQUIRES: nobody writes the files meanwhile, one thread uses
 // it, and it outlives what is opened through it.
@@ -35,4 +35,4 @@ class ReadOnlyDisk {
   mutable std::map<std::string, std::shared_ptr<File>> files_;
 };
 
-}  // namespace serve
+}  // namespace store
