@@ -1,10 +1,13 @@
 #include "traces/rows/branch.h"
 
+#include <algorithm>
 #include <string>
 
 #include "traces/rows/database.h"
 #include "traces/runs/processes/apart.h"
+#include "traces/runs/processes/hang_limit.h"
 #include "traces/runs/processes/snapshot.h"
+#include "traces/text.h"
 
 namespace rows {
 namespace {
@@ -40,10 +43,18 @@ faults::Json in_branch(simnet::World& world, const std::set<simnet::HostId>& ser
   };
   // The run goes on differently after a reading that fails, so a mishap of the host must not count.
   constexpr int kTries = 3;
+  // Below the limit of the run, which would otherwise end first and could not name the query.
+  constexpr unsigned kLongest_s = 30;
+  const unsigned limit_s = std::clamp(runs::hang_limit().seconds() / 2, 1U, kLongest_s);
   for (int tried = 0; tried < kTries; ++tried) {
     traces::make_snapshot(world);
-    if (const std::string bytes = traces::Apart(in_copy).wait().value_or(""); !bytes.empty()) {
+    const std::int64_t began_us = runs::watch_clock_us();
+    if (const std::string bytes = traces::Apart(in_copy, limit_s).wait().value_or("");
+        !bytes.empty()) {
       return faults::Json::from_cbor(bytes);
+    }
+    if (runs::watch_clock_us() - began_us >= std::int64_t{limit_s} * 1'000'000) {
+      throw TooSlow(fmt::format("the query takes more than {} s of CPU time", limit_s));
     }
   }
   throw Unreadable("the copy of the run in which it is read has died");

@@ -12,9 +12,19 @@ namespace rows {
 // Redis is copied into a database of SQLite (redis.h).
 enum class Engine : std::uint8_t { postgres, mysql, sqlite };
 
-// The database does not answer, or lets nobody in.
+// The rows cannot be read. That may be a limit of drawproof, such as a login that it cannot make.
 struct Unreadable : std::runtime_error {
   using std::runtime_error::runtime_error;
+};
+
+// The database is the cause: it takes no connection, does not respond, or is corrupt.
+struct Unavailable : Unreadable {
+  using Unreadable::Unreadable;
+};
+
+// The reading has used up its CPU time.
+struct TooSlow : Unreadable {
+  using Unreadable::Unreadable;
 };
 
 // The database has refused a query, with this message. The session can go on.

@@ -22,6 +22,9 @@ class PostgresSession final : public Database {
     try {
       if (login) {
         log_in(*login);
+        for (const std::string& statement : login->settings) {
+          run(statement);
+        }
       } else {
         send("S", "");  // which ends a pipeline
         read_result();
@@ -117,8 +120,12 @@ class PostgresSession final : public Database {
 
   void log_in(const Login& login) {
     constexpr std::size_t kVersion3 = 3U << 16U;
-    send("", big_endian_32(kVersion3) + "user" + '\0' + login.user + '\0' + "database" + '\0' +
-                 login.database + '\0' + '\0');
+    std::string start_up = big_endian_32(kVersion3) + "user" + '\0' + login.user + '\0' +
+                           "database" + '\0' + login.database + '\0';
+    for (const auto& [name, value] : login.parameters) {
+      start_up.append(name).append(1, '\0').append(value).append(1, '\0');
+    }
+    send("", start_up + '\0');
     for (Message message = receive(); message.type != 'Z'; message = receive()) {
       if (message.type == 'E') {
         fail(message.body);

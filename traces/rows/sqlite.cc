@@ -1,14 +1,15 @@
 #include "traces/rows/sqlite.h"
 
 #include <sqlite3.h>
+#include <map>
+#include <span>
 
 #include <bit>
 #include <cstdlib>
-#include <filesystem>
-#include <fstream>
 #include <utility>
 
 #include "simnet/digest.h"
+#include "simnet/vfs.h"
 #include "traces/text.h"
 
 namespace rows {
@@ -25,32 +26,36 @@ std::string_view content_of(const simnet::Disk& disk, const std::string& file) {
              : std::string_view(std::bit_cast<const char*>(image->live().data()), image->size());
 }
 
-sqlite3_int64& julian_time_ms() {
-  static sqlite3_int64 now_ms = 0;
+std::int64_t& unix_time_ms() {
+  static std::int64_t now_ms = 0;
   return now_ms;
 }
 
-// The real files, with the simulated clock.
-const char* vfs_for_copies() {
-  static sqlite3_vfs vfs = *sqlite3_vfs_find("unix");
-  if (std::string_view(vfs.zName) == "unix") {
-    vfs.zName = "drawproof-rows";
-    vfs.xCurrentTimeInt64 = [](sqlite3_vfs*, sqlite3_int64* now_ms) {
-      *now_ms = julian_time_ms();
-      return SQLITE_OK;
-    };
-    sqlite3_vfs_register(&vfs, 0);
+// A VFS is the default one while it lives, so the sessions share one that ends with the last.
+std::shared_ptr<simnet::Vfs> vfs_for_copies() {
+  static std::weak_ptr<simnet::Vfs> shared;
+  std::shared_ptr<simnet::Vfs> vfs = shared.lock();
+  if (!vfs) {
+    shared = vfs = std::make_shared<simnet::Vfs>("drawproof-rows");
+    vfs->set_clock([] { return unix_time_ms(); });
   }
-  return vfs.zName;
+  return vfs;
 }
 
+// Its files are on a simulated disk of its own, so it needs no space on the real one.
 class SqliteSession final : public Database {
  public:
-  // `folder`: with the file "copy", and removed at the end. Empty: the database is in memory.
-  explicit SqliteSession(std::filesystem::path folder) : folder_(std::move(folder)) {
+  // `files`: the content of the database and its logs, by the suffix of their names.
+  explicit SqliteSession(const std::map<std::string, std::string_view>& files) {
     constexpr int kStepsOfQuery = 1'000'000'000;
-    const std::string file = folder_.empty() ? ":memory:" : (folder_ / "copy").string();
-    sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READWRITE, vfs_for_copies());
+    for (const auto& [suffix, content] : files) {
+      simnet::DiskHandle copy;
+      disk_.open("copy" + suffix, {.create = true}, copy);
+      copy.write(0, std::as_bytes(std::span(content)));
+    }
+    vfs_->add_disk(name_, disk_);
+    const std::string file = files.empty() ? ":memory:" : "/" + name_ + "/copy";
+    sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READWRITE, vfs_->name().c_str());
     sqlite3_progress_handler(handle_, kStepsOfQuery, [](void*) { return 1; }, nullptr);
     sqlite3_exec(handle_, "PRAGMA synchronous = OFF", nullptr, nullptr, nullptr);
   }
@@ -58,9 +63,7 @@ class SqliteSession final : public Database {
   SqliteSession& operator=(const SqliteSession&) = delete;
   ~SqliteSession() override {
     sqlite3_close(handle_);
-    if (std::error_code ignored; !folder_.empty()) {
-      std::filesystem::remove_all(folder_, ignored);
-    }
+    vfs_->remove_disk(name_);
   }
 
   Engine engine() const override { return Engine::sqlite; }
@@ -103,6 +106,9 @@ class SqliteSession final : public Database {
   [[noreturn]] void fail() const {
     const std::string message = sqlite3_errmsg(handle_);
     const int code = sqlite3_errcode(handle_);
+    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) {
+      throw Unavailable(message);
+    }
     if (code != SQLITE_ERROR && code != SQLITE_INTERRUPT) {  // it is not the fault of the query
       throw Unreadable(message);
     }
@@ -136,7 +142,9 @@ class SqliteSession final : public Database {
     return size == 0 ? std::string() : std::string(bytes, size);
   }
 
-  const std::filesystem::path folder_;
+  const std::shared_ptr<simnet::Vfs> vfs_ = vfs_for_copies();
+  const std::string name_ = fmt::format("{}", fmt::ptr(this));
+  simnet::Disk disk_;
   sqlite3* handle_ = nullptr;
 };
 
@@ -181,33 +189,24 @@ std::uint64_t sqlite_version(const simnet::Disk& disk, const std::string& file) 
 }
 
 void set_sqlite_time(std::chrono::nanoseconds now) {
-  constexpr sqlite3_int64 kJulianTimeOf1970_ms = 210'866'760'000'000;
-  julian_time_ms() = kJulianTimeOf1970_ms + (now / std::chrono::milliseconds(1));
+  unix_time_ms() = now / std::chrono::milliseconds(1);
 }
 
 std::unique_ptr<Database> open_sqlite(const simnet::Disk& disk, const std::string& file) {
   if (content_of(disk, file).size() > kSqliteFileLimit_bytes) {
     throw Unreadable(fmt::format("it is larger than {} MiB", kSqliteFileLimit_bytes >> 20U));
   }
-  std::error_code error;
-  std::string folder = std::filesystem::temp_directory_path(error) / "drawproof-rows-XXXXXX";
-  bool is_copied = ::mkdtemp(folder.data()) != nullptr;
-  for (const std::string suffix : {"", "-wal", "-journal"}) {
-    if (const std::string_view bytes = content_of(disk, file + suffix);
-        is_copied && !bytes.empty()) {
-      std::ofstream copy(std::filesystem::path(folder) / ("copy" + suffix), std::ios::binary);
-      is_copied = (copy << bytes << std::flush).good();
+  std::map<std::string, std::string_view> files;
+  for (const char* const suffix : {"", "-wal", "-journal"}) {
+    if (const std::string_view bytes = content_of(disk, file + suffix); !bytes.empty()) {
+      files[suffix] = bytes;
     }
   }
-  auto session = std::make_unique<SqliteSession>(folder);
-  if (!is_copied) {
-    throw Unreadable("it cannot be copied to " + folder);
-  }
-  return session;
+  return std::make_unique<SqliteSession>(files);
 }
 
 std::unique_ptr<Database> sqlite_of(const Table& table, const std::string& definition) {
-  auto session = std::make_unique<SqliteSession>("");
+  auto session = std::make_unique<SqliteSession>(std::map<std::string, std::string_view>());
   session->write(fmt::format("CREATE TABLE {} ({})", table.name, definition), {{}});
   session->write(fmt::format("INSERT OR REPLACE INTO {} VALUES ({})", table.name,
                              fmt::join(std::vector(table.columns.size(), '?'), ", ")),

@@ -1,6 +1,7 @@
 #include "traces/rows/stores.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <ranges>
 #include <tuple>
@@ -25,6 +26,14 @@ struct SeenConnection {
   std::optional<std::size_t> latest_write;
 };
 
+// Only a single statement without bound values can be sent again.
+bool sets_search_path(const calls::Request& request) {
+  const std::string start = calls::lower_case(request.text.substr(0, 40));
+  constexpr std::array kStarts{"set search_path", "set session search_path", "set schema "};
+  return std::ranges::any_of(kStarts, [&](const char* it) { return start.starts_with(it); }) &&
+         request.text.find(';') >= request.text.find_last_not_of(" \n");
+}
+
 void note_login(const Call& call, Login& login) {
   const calls::Request& request = call.request;
   const std::vector<calls::Parameter>& given = request.parameters;
@@ -43,7 +52,10 @@ void note_login(const Call& call, Login& login) {
     }
   } else if (request.operation == "connect") {
     for (const calls::Parameter& it : given) {
-      (it.name == "user" ? login.user : login.database) = it.value.value_or("");
+      const bool is_setting = it.name == "options" || it.name == "search_path";
+      (is_setting          ? login.parameters[it.name]
+       : it.name == "user" ? login.user
+                           : login.database) = it.value.value_or("");
     }
     if (call.protocol == Protocol::postgres && login.database.empty()) {
       login.database = login.user;
@@ -51,6 +63,9 @@ void note_login(const Call& call, Login& login) {
   } else if (calls::lower_case(request.text.substr(0, 4)) == "use ") {
     login.database = request.text.substr(4);
     std::erase_if(login.database, [](char c) { return c == '`' || c == ';'; });
+  } else if (call.protocol == Protocol::postgres && sets_search_path(request)) {
+    std::erase(login.settings, request.text);
+    login.settings.push_back(request.text);
   }
 }
 
@@ -194,6 +209,9 @@ std::unique_ptr<Database> open(simnet::World& world, const Store& store,
         throw;
       }
       if (next == passwords.size()) {
+        if (dynamic_cast<const Unavailable*>(&refusal) != nullptr) {
+          throw;
+        }
         throw Unreadable(std::string("no connection to it is idle, and a new login fails with each "
                                      "password of the project: ") +
                          refusal.what());

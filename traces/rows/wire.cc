@@ -40,10 +40,10 @@ void Wire::wait_until(const std::function<bool()>& is_done) {
   const simnet::Time limit = world_->now() + std::chrono::seconds(10);
   while (!is_done()) {
     if (end_->ended()) {
-      throw Unreadable("it refuses or closes the connection");
+      throw Unavailable("it refuses or closes the connection");
     }
     if (world_->now() > limit || !world_->step()) {
-      throw Unreadable("it does not answer within 10 s");
+      throw Unavailable("it does not respond within 10 s");
     }
   }
 }

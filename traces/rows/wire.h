@@ -1,13 +1,15 @@
 // A connection to a guest's server that is used by blocking calls. While it waits, it runs the
 // world's events itself, so it is only for a branch (branch.h).
 //
-// Errors everywhere: Unreadable if the connection ends, or nothing moves for 10 virtual seconds.
+// Errors everywhere: Unavailable if the connection ends, or nothing moves for 10 virtual seconds.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "simnet/world.h"
 
@@ -18,6 +20,9 @@ struct Login {
   std::string user = {};
   std::string database = {};
   std::string password = {};
+  // What decides which tables PostgreSQL finds: start-up parameters, and later SET statements.
+  std::map<std::string, std::string> parameters = {};
+  std::vector<std::string> settings = {};
 };
 
 class Wire {

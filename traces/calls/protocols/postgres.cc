@@ -148,7 +148,7 @@ class PostgresDecoder final : public Decoder {
     Request request = named("connect");
     for (std::string_view name; !(name = message.body.until_zero()).empty();) {
       const std::string_view value = message.body.until_zero();
-      if (name == "user" || name == "database") {
+      if (name == "user" || name == "database" || name == "options" || name == "search_path") {
         keep(request.parameters, {std::string(name), kept_value(value)});
       }
     }
