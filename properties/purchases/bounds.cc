@@ -47,6 +47,9 @@ faults::Json to_json(const Bounds& bounds) {
   if (!bounds.also.empty()) {
     json["also"] = bounds.also;
   }
+  if (bounds.more_sends > 0) {
+    json["more_sends"] = bounds.more_sends;
+  }
   return json;
 }
 
@@ -57,6 +60,9 @@ Bounds bounds_from(const faults::Json& json, const std::string& where) {
   if (fields.has("also")) {
     const std::vector<std::string> also = fields.texts("also");
     bounds.also.insert(also.begin(), also.end());
+  }
+  if (fields.has("more_sends")) {
+    bounds.more_sends = fields.integer("more_sends", 0, kMoreSendsMax);
   }
   fields.finish();
   if (const std::string objection = objection_to(bounds); !objection.empty()) {

@@ -12,6 +12,7 @@
 namespace purchases {
 
 inline constexpr std::int64_t kBuyersMax = 9;
+inline constexpr std::int64_t kMoreSendsMax = 3;
 
 inline constexpr std::string_view kBank = "bank";          // the built-in one
 inline constexpr std::string_view kProvider = "provider";  // with the token of a card
@@ -34,6 +35,8 @@ struct Bounds {
   std::int64_t keys = 2;  // payments that each buyer may begin
   std::string path = std::string(kBank);
   std::set<std::string, std::less<>> also = {};
+  // States count so many more hand-outs of a call than the shipped rules tell apart (rows.h).
+  std::int64_t more_sends = 0;
 
   bool has(std::string_view extra) const { return also.contains(extra); }
 };

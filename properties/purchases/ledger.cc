@@ -1,5 +1,6 @@
 #include "properties/purchases/ledger.h"
 
+#include <array>
 #include <stdexcept>
 
 #include "properties/purchases/terms.h"
@@ -10,6 +11,8 @@ namespace purchases {
 namespace {
 
 constexpr std::int64_t kAnyIndex = 100;
+// The last one passes any threshold, and the others meet a rule about one exact count.
+constexpr std::array kLargerSends{1, 2, 3, 1'000'000};
 
 store::Database& with_tables(store::Database& database) {
   lottery::create_schema(database);
@@ -77,9 +80,10 @@ std::size_t Ledger::number_of(const Rows* rows, const Known<Entry>* entry) {
 const Applied& Ledger::apply_anew(State& state, std::size_t buyer, const Known<Entry>* entry,
                                   std::size_t number) {
   Applied applied = carry_out(state.slots, buyer, entry);
+  applied.reads_capped_sends = depends_on_capped_sends(state.slots, buyer, entry, applied);
   const Id id = mixed(mixed(id_of(applied.changed), applied.reply->id),
-                      exhaustive::hash_of(applied.error) + (2 * static_cast<Id>(applied.read)) +
-                          (applied.acts_again ? 1 : 0));
+                      exhaustive::hash_of(applied.error) + (4 * static_cast<Id>(applied.read)) +
+                          (applied.acts_again ? 1 : 0) + (applied.reads_capped_sends ? 2 : 0));
   std::vector<const Applied*>& known = state.results[buyer - 1];
   if (known.size() <= number) {
     known.reserve(numbers_[state.slots[buyer]].size());
@@ -87,6 +91,21 @@ const Applied& Ledger::apply_anew(State& state, std::size_t buyer, const Known<E
   }
   known[number] = &applied_.try_emplace(id, std::move(applied)).first->second;
   return *known[number];
+}
+
+bool Ledger::depends_on_capped_sends(const Slots& slots, std::size_t buyer,
+                                     const Known<Entry>* entry, const Applied& usual) {
+  const auto [known, is_new] = depends_on_sends_.try_emplace({slots[buyer], entry->id}, false);
+  for (const Row* const row :
+       is_new ? store_.with_capped_sends(buyer) : std::vector<const Row*>()) {
+    for (const std::int64_t by : kLargerSends) {
+      const Applied other = carry_out(slots, buyer, entry, row, by);
+      known->second = known->second || other.changed != usual.changed ||
+                      other.error != usual.error ||
+                      other.reply->value.status != usual.reply->value.status;
+    }
+  }
+  return known->second;
 }
 
 Ledger::Prepared Ledger::prepare(const Entry& entry, std::size_t buyer) {
@@ -130,7 +149,8 @@ std::int64_t Ledger::exchange_read(std::int64_t read, std::size_t buyer) {
   return movement_number(before);
 }
 
-Applied Ledger::carry_out(const Slots& slots, std::size_t buyer, const Known<Entry>* known) {
+Applied Ledger::carry_out(const Slots& slots, std::size_t buyer, const Known<Entry>* known,
+                          const Row* raised, std::int64_t by) {
   const Entry& entry = known->value;
   const Prepared& own = prepared_.of(known->id, buyer, [&] { return prepare(entry, buyer); });
   if (slots != store_.loaded()) {
@@ -152,6 +172,9 @@ Applied Ledger::carry_out(const Slots& slots, std::size_t buyer, const Known<Ent
   Applied applied;
   store_.record();
   try {
+    if (raised != nullptr) {
+      store_.raise_sends(raised, buyer, by);
+    }
     shift(own.back);
     if (entry.read >= 0) {
       exchange_read(entry.read, buyer);

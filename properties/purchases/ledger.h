@@ -1,5 +1,8 @@
 // The real rules of the ledger as a function from rows and an entry to rows and a reply. Each
 // result is computed once: inside a transaction, which is then rolled back.
+//
+// A state caps how often a call was handed out (rows.h). So each entry is also applied with larger
+// counts, and must then give the same rows and status.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +26,7 @@ struct Applied {
   std::int64_t read = -1;                // as in Entry, afterwards
   bool acts_again = false;               // when the request is repeated at once, under its key
   std::string error = {};                // the rules have thrown it
+  bool reads_capped_sends = false;       // so this is only one of its results
 };
 
 // `applied` may be null.
@@ -70,7 +74,11 @@ class Ledger {
 
   const Applied& apply_anew(State& state, std::size_t buyer, const Known<Entry>* entry,
                             std::size_t number);
-  Applied carry_out(const Slots& slots, std::size_t buyer, const Known<Entry>* entry);
+  // `raised`: a row whose count of hand-outs is larger `by` this; may be null.
+  Applied carry_out(const Slots& slots, std::size_t buyer, const Known<Entry>* entry,
+                    const Row* raised = nullptr, std::int64_t by = 0);
+  bool depends_on_capped_sends(const Slots& slots, std::size_t buyer, const Known<Entry>* entry,
+                               const Applied& usual);
   Prepared prepare(const Entry& entry, std::size_t buyer);
   void open(std::int64_t index);
   std::vector<lottery::Reply> run(const lottery::Proposals& commands);
@@ -85,6 +93,8 @@ class Ledger {
   Slots first_;
   std::unordered_map<Id, State> states_;
   std::map<const Rows*, std::map<Id, std::size_t>> numbers_;
+  // By the rows of a buyer, and the entry.
+  std::map<std::pair<const Rows*, Id>, bool> depends_on_sends_;
   Memo<Prepared> prepared_;
   std::unordered_map<Id, Applied> applied_;
 };

@@ -134,6 +134,11 @@ std::string Purchases::successor(std::string_view state, const Whole& whole, std
   if (applied != nullptr && !applied->error.empty()) {
     return failed({"", "the ledger stops: " + renamed(applied->error, buyer, 1)});
   }
+  if (applied != nullptr && applied->reads_capped_sends) {
+    return failed({kCapMatters,
+                   "a rule of the ledger depends on how often a call was handed out, beyond the "
+                   "count that a state keeps"});
+  }
   if (changes && (applied->acts_again || (move.offer != nullptr && move.offer->is_repeat))) {
     return failed({"S7", "a request that was repeated under its key has changed the ledger"});
   }

@@ -14,6 +14,9 @@
 
 namespace purchases {
 
+// The property of a failure of the model itself: its states do not tell apart what a rule does.
+inline constexpr const char* kCapMatters = "abstraction";
+
 class Buyers;
 struct Applied;
 struct Buyer;

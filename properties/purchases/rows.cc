@@ -156,17 +156,43 @@ std::string RowStore::hash_under(const std::string& key, std::size_t buyer) cons
   return lottery::request_hash(unpacked(renamed(request, 1, buyer)).front());
 }
 
+// Null: its table has no such count.
+std::optional<std::int64_t> RowStore::cap_of_sends(const Row& row) const {
+  const std::string& table = row.table->name;
+  if (table == "payments") {
+    // The model of the provider does not look at the keys of charges, which `sends` is part of.
+    return (row.text("key").starts_with("charge") ? 0 : 1) + bounds_.more_sends;
+  }
+  return table == "purchases" || table == "payouts" ? std::optional(1 + bounds_.more_sends)
+                                                    : std::nullopt;
+}
+
+std::vector<const Row*> RowStore::with_capped_sends(std::size_t slot) const {
+  std::vector<const Row*> capped;
+  std::ranges::copy_if(loaded_.at(slot)->all, std::back_inserter(capped), [this](const Row* row) {
+    const std::optional<std::int64_t> cap = cap_of_sends(*row);
+    return cap && row->number("sends") == *cap;
+  });
+  return capped;
+}
+
+void RowStore::raise_sends(const Row* row, std::size_t slot, std::int64_t by) {
+  const Row& own = for_slot(row, slot);
+  const std::size_t key = own.table->key.at(0);
+  database_.run(fmt::format("UPDATE {} SET sends = sends + ?2 WHERE {} = ?1", own.table->name,
+                            own.table->columns[key]),
+                own.values[key], by);
+}
+
 RowStore::Stored RowStore::normalised(const std::string& text) {
   const std::size_t slot = buyer_in(text);
   Row row = parsed(renamed(text, slot, 1));
   const std::string& table = row.table->name;
   if (table == "purchases" || table == "payouts") {
     set(row, "entry", "");
-    normalise_lease(row, "call_due_us", 1);
+    normalise_lease(row, "call_due_us", cap_of_sends(row).value());
   } else if (table == "payments") {
-    // The model of the provider does not look at the keys of charges, which `sends` is part of.
-    const bool is_open = row.number("due_us") > 0;
-    normalise_lease(row, "due_us", row.text("key").starts_with("charge") ? 0 : is_open ? 1 : 9);
+    normalise_lease(row, "due_us", cap_of_sends(row).value());
   } else if (table == "idempotency") {
     if (forgets_refusals_ && (row.text("purchase").empty() || row.text("key") == "cancel")) {
       return {slot, nullptr, row.text("number")};

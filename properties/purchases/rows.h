@@ -4,13 +4,14 @@
 // Normalised, because it would make equal states differ:
 // - the number of an idempotency row, and the index of an entry;
 // - how often a call was handed out, beyond once, and when its lease ends. No call is due unless a
-//   Shift makes it so.
+//   Shift makes it so. The ledger checks that no rule tells the larger counts apart (ledger.h).
 // Left out, because the rules of purchases only append to them: the outbox and the jobs.
 #pragma once
 
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -58,6 +59,11 @@ class RowStore {
   void load(const Slots& slots);
   const Slots& loaded() const { return loaded_; }
 
+  // The rows of this buyer whose count of hand-outs stands for all larger ones too.
+  std::vector<const Row*> with_capped_sends(std::size_t slot) const;
+  // Gives such a row a larger count. REQUIRES: the transaction is rolled back afterwards.
+  void raise_sends(const Row* row, std::size_t slot, std::int64_t by);
+
   // Changes are recorded between these two calls.
   void record();
   struct Recorded {
@@ -79,6 +85,7 @@ class RowStore {
   Row parsed(std::string_view text) const;
   const Row* interned(const std::string& text);
   const Rows* rows_of(std::vector<const Row*> all);
+  std::optional<std::int64_t> cap_of_sends(const Row& row) const;
   Stored normalised(const std::string& text);
   const Row& for_slot(const Row* row, std::size_t slot);
   std::string hash_under(const std::string& key, std::size_t buyer) const;
