@@ -5,6 +5,8 @@
 #include <cctype>
 #include <charconv>
 
+#include "traces/secret_forms.h"
+
 namespace traces {
 namespace {
 
@@ -122,6 +124,10 @@ void Redactor::add(const std::string& value, const std::string& replacement) {
 }
 
 std::string Redactor::redacted(std::string_view text) const {
+  return hides_known_forms_ ? without_known_forms(without_values(text)) : without_values(text);
+}
+
+std::string Redactor::without_values(std::string_view text) const {
   if (entries_.empty()) {
     return std::string(text);
   }
