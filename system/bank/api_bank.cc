@@ -78,7 +78,7 @@ ApiBank::ApiBank(env::Env& env, BankOptions options)
              options_.is_durable ? env.database_file("payments.db")
                                  : env::DatabaseFile{":memory:", ""},
              options_.seed),
-      journal_(vault_),
+      journal_(vault_, options_.takes_instalments),
       luck_(env, options_.random, options_.later),
       account_(vault_, journal_, luck_,
                {options_.pages, !options_.listeners.empty(), options_.api_version, options_.funds,
@@ -379,11 +379,6 @@ std::vector<JournalRow> ApiBank::commit(const std::function<void()>& work) {
     tell(row);
     if (row.twin != 0 && options_.on_finding) {
       options_.on_finding(finding_of(journal_, row));
-    }
-  }
-  for (const std::string& doubt : journal_.take_new_doubts()) {
-    if (options_.on_finding) {
-      options_.on_finding(doubt);
     }
   }
   for (Task& task : effects.tasks) {

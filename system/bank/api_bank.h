@@ -53,6 +53,7 @@ struct BankOptions {
   // Called once with the name of each parameter that is stored without an effect. Empty: a request
   // with a parameter that the bank does not implement is refused.
   std::function<void(const std::string& name)> on_unknown_parameter = {};
+  bool takes_instalments = false;  // different charges of one order are then no double charge
 };
 
 class ApiBank {

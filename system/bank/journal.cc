@@ -133,12 +133,12 @@ JournalRow Journal::write(std::string kind, const Json& of, std::string object,
     row.label += part.empty() ? "" : ", " + part;
   }
   if (row.kind == "charge" || row.kind == "payout") {
-    likeness = order.empty() ? row.kind + " " + row.label : likeness;
+    if (order.empty()) {
+      likeness = row.kind + " " + row.label;
+    } else if (row.kind == "charge" && !takes_instalments_) {
+      likeness = "charge " + order + " " + text_in(metadata, "since");
+    }
     look_for_twin(row, of, likeness, !order.empty());
-    comparisons_.back().order = order;
-    comparisons_.back().details = {{"amount", std::to_string(amount) + text_in(of, "currency")},
-                                   {"description", text_in(of, "description")},
-                                   {"customer", text_in(of, "customer")}};
   } else if (row.kind == "refund") {
     // One order may have several returns, so its name is not enough.
     const std::string named =
@@ -200,13 +200,19 @@ Json Journal::purpose_of(const Json& object) {
       {email.empty() ? text_in(whole, "customer") + text_in(whole, "payer") : email, metadata});
 }
 
+bool Journal::has_same_purpose(const Json& first, const Json& second) {
+  const std::string before = text_in(first, "description");
+  const std::string now = text_in(second, "description");
+  return (before == now || mentions_attempt(before + " " + now)) &&
+         purpose_of(first) == purpose_of(second);
+}
+
 void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& likeness,
                             bool is_named) {
   comparisons_.push_back({.kind = row.kind, .is_named = is_named, .metadata = {}});
   for (const auto& [name, value] : of.at("metadata").items()) {
     comparisons_.back().metadata.push_back(name);
   }
-  std::optional<std::pair<JournalRow, Json>> other;  // for the same order, with its metadata
   for (const JournalRow& earlier : journal_rows(vault_.database().query(
            kJournalRows + "WHERE likeness = ?1 AND likeness <> '' ORDER BY sequence DESC LIMIT 100",
            likeness))) {
@@ -224,47 +230,22 @@ void Journal::look_for_twin(JournalRow& row, const Json& of, const std::string& 
         text_in(first, "status") == "failed") {
       continue;  // that is paid anew
     }
-    const std::string before = text_in(first, "description");
-    const std::string now = text_in(of, "description");
-    if (before != now && !mentions_attempt(before + " " + now)) {
-      continue;
-    }
-    if (const Json purpose = purpose_of(of); purpose_of(first) != purpose) {
-      if (is_named && row.kind == "charge" && purpose_of(first).at(0) == purpose.at(0) && !other) {
-        other = {earlier, purpose_of(first).at(1)};
-      }
+    const bool is_same = has_same_purpose(first, of);
+    // Two known customers do not pay for one order, so such a name is not that of an order.
+    const std::string payer = purpose_of(of).at(0);
+    const std::string first_payer = purpose_of(first).at(0);
+    const bool has_other_payer = payer != first_payer && payer.find('@') != payer.npos &&
+                                 first_payer.find('@') != payer.npos;
+    if (!is_same && (takes_instalments_ || !is_named || row.kind != "charge" || has_other_payer)) {
       continue;
     }
     row.twin = earlier.sequence;
-    row.advice = advice_for(earlier, row, unheard != unheard_.end() && unheard->second);
+    row.advice = is_same && earlier.amount == row.amount
+                     ? advice_for(earlier, row, unheard != unheard_.end() && unheard->second)
+                     : kAdviceOnInstalments;
     unheard_.erase(earlier.object);
     return;
   }
-  if (other) {
-    doubt(other->first, row, other->second, purpose_of(of).at(1));
-  }
-}
-
-void Journal::doubt(const JournalRow& first, const JournalRow& second, const Json& before,
-                    const Json& now) {
-  Json all = before;
-  all.update(now);
-  std::string names;
-  for (const auto& [name, value] : all.items()) {
-    if (before.value(name, Json()) != now.value(name, Json())) {
-      names += (names.empty() ? "" : ", ") + name;
-      comparisons_.back().differing.push_back(name);
-    }
-  }
-  std::string& line = doubts_.emplace_back("Perhaps paid twice: " + second.label + ": " +
-                                           mention_of(first) + ", and " + mention_of(second) +
-                                           ". They differ only in the metadata " + names + ".");
-  std::ranges::replace_if(line, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
-}
-
-std::vector<std::string> Journal::take_new_doubts() {
-  const auto told = static_cast<std::ptrdiff_t>(std::exchange(told_doubts_, doubts_.size()));
-  return {doubts_.begin() + told, doubts_.end()};
 }
 
 void Journal::note_heard(std::string_view body) {

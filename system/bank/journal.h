@@ -1,11 +1,11 @@
 // What the bank has moved, in the table `journal`: the truth about money for the properties and for
 // audits, and the charges that look like one purchase paid twice.
 //
-// Two charges, refunds or transfers look like that when all that describes them is equal, but for
-// metadata about the attempt, and their metadata names an order; for refunds, a return. Without
-// that they do when they have the same key, or the merchant had not heard of the first when making
-// the second. If two charges for one order differ only in other metadata, they may be instalments.
-// That is a doubt, which is named but not counted.
+// Two charges look like that when their metadata names the same order, unless orders are paid in
+// instalments. Otherwise two charges, refunds or transfers do when all that describes them is
+// equal, but for metadata about the attempt, and their metadata names an order; for refunds, a
+// return. Without that they do when they have the same key, or the merchant had not heard of the
+// first when making the second.
 #pragma once
 
 #include <map>
@@ -32,20 +32,21 @@ struct JournalRow {
   std::string advice;     // what to do about that
 };
 
+inline constexpr const char* kAdviceOnInstalments =
+    "The two charges differ. If an order may be paid in parts, start the bank with --instalments.";
+
 // A charge, a refund or its failure, and how well it could be compared with the earlier ones.
 struct Comparison {
-  std::string kind;                         // as in JournalRow
-  bool is_named = false;                    // it names its order, or its return
-  std::vector<std::string> metadata;        // the names
-  std::vector<std::string> differing = {};  // those that alone tell it from an earlier charge
-  std::string order = {};                   // of a charge
-  std::map<std::string, std::string> details = {};  // its amount, description and customer
+  std::string kind;                   // as in JournalRow
+  bool is_named = false;              // it names its order, or its return
+  std::vector<std::string> metadata;  // the names
   Json movement = {};  // its id, payment_intent, amount, currency, idempotency_key and metadata
 };
 
 class Journal {
  public:
-  explicit Journal(Vault& vault) : vault_(vault) {}
+  Journal(Vault& vault, bool takes_instalments)
+      : vault_(vault), takes_instalments_(takes_instalments) {}
 
   // `of`: the intent or transfer or refund whose metadata counts.
   JournalRow write(std::string kind, const Json& of, std::string object, std::string movement,
@@ -61,9 +62,6 @@ class Journal {
 
   std::vector<JournalRow> latest(std::int64_t most);  // the oldest of them first
   std::vector<JournalRow> paid_twice();
-  // Each in a line. A restart forgets them.
-  const std::vector<std::string>& doubts() const { return doubts_; }
-  std::vector<std::string> take_new_doubts();
   std::vector<Comparison> take_comparisons() { return std::exchange(comparisons_, {}); }
   JournalRow row(std::int64_t sequence);
   std::int64_t count(std::string_view kind);
@@ -71,14 +69,11 @@ class Journal {
  private:
   Json with_session(Json object);
   Json purpose_of(const Json& object);
+  bool has_same_purpose(const Json& first, const Json& second);
   void look_for_twin(JournalRow& row, const Json& of, const std::string& likeness, bool is_named);
 
-  void doubt(const JournalRow& first, const JournalRow& second, const Json& before,
-             const Json& now);
-
   Vault& vault_;
-  std::vector<std::string> doubts_;
-  std::size_t told_doubts_ = 0;
+  const bool takes_instalments_;
   std::vector<Comparison> comparisons_;
   std::int64_t waits_since_ = INT64_MAX;
   std::map<std::string, bool> unheard_;  // by object: whether he got a 500

@@ -175,7 +175,8 @@ std::string overview_page(Journal& journal) {
 
 std::string finding_of(Journal& journal, const JournalRow& second) {
   return on_one_line(twice_word(second) + (": " + second.label) + ": " +
-                     mention_of(journal.row(second.twin)) + ", and " + mention_of(second));
+                     mention_of(journal.row(second.twin)) + ", and " + mention_of(second) +
+                     (second.advice == kAdviceOnInstalments ? ". " + second.advice : ""));
 }
 
 std::string report_of(Journal& journal) {
@@ -192,9 +193,6 @@ std::string report_of(Journal& journal) {
                 ? "  and " + std::to_string(rows.size() - kPairsTold) + " more\n"
                 : "";
     text += "What to do: " + advice + "\n";
-  }
-  for (std::size_t i = 0; i < std::min(journal.doubts().size(), kPairsTold); ++i) {
-    text += "\n" + on_one_line(journal.doubts()[i]) + "\n";
   }
   return text;
 }

@@ -63,20 +63,9 @@ void BankWatch::take_comparison(const faults::Json& comparison) {
     (is_named ? has_named_charge_ : has_unnamed_charge_) = true;
     if (!is_named) {
       add_spots(unnamed_charge, comparison.at("metadata"));
-    } else {
-      const faults::Json& now = comparison.at("details");
-      const faults::Json before = std::exchange(details_[comparison.at("order")], now);
-      for (const auto& [name, value] : before.items()) {
-        if (now.at(name) != value) {
-          add_spots(similar_charges, {name});
-        }
-      }
     }
   } else if (comparison.at("kind") == "refund" && !is_named) {
     add_spots(unnamed_refund, comparison.at("metadata"));
-  }
-  if (const Words differing = comparison.at("differing"); !differing.empty()) {
-    add_spots(similar_charges, differing);
   }
 }
 

@@ -1,7 +1,6 @@
 // Who has paid at the built-in bank in one run, and what the bank could not judge.
 #pragma once
 
-#include <map>
 #include <set>
 #include <string>
 
@@ -44,7 +43,6 @@ class BankWatch {
   std::string latest_payer_;
   std::string latest_refunder_;
   std::string double_payer_;
-  std::map<std::string, faults::Json> details_;  // of the latest charge of each order
   std::set<std::string> unknown_parameters_;
   bool has_named_charge_ = false;
   bool has_unnamed_charge_ = false;

@@ -40,6 +40,7 @@ struct BankChoice {
   std::int64_t funds = 0;
   std::string api_version = BankOptions().api_version;
   bool reports = false;
+  bool takes_instalments = false;
   bool has_brief_answers = false;
   std::vector<std::string> event_types;
   std::string comparisons_file;
@@ -93,6 +94,7 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
   options.later = std::chrono::seconds(choice.day_s);
   options.requests_per_s = choice.rate;
   options.funds = choice.funds;
+  options.takes_instalments = choice.takes_instalments;
   options.api_version = choice.api_version;
   options.has_brief_answers = choice.has_brief_answers;
   options.event_types = choice.event_types;
@@ -123,9 +125,9 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
   };
   if (file) {
     options.on_comparison = [file](const Comparison& it) {
-      const Json line{{"kind", it.kind},         {"is_named", it.is_named},
-                      {"metadata", it.metadata}, {"differing", it.differing},
-                      {"order", it.order},       {"details", it.details},
+      const Json line{{"kind", it.kind},
+                      {"is_named", it.is_named},
+                      {"metadata", it.metadata},
                       {"movement", it.movement}};
       *file << line.dump(-1, ' ', false, Json::error_handler_t::replace) << '\n' << std::flush;
     };
@@ -202,6 +204,9 @@ void add_command(CLI::App& program, SeededChoice random, std::function<int()>& a
       ->delimiter(',');
   bank->add_flag("--report", choice->reports,
                  "At the end, say what looks paid twice; then the exit code is 1");
+  bank->add_flag(
+      "--instalments", choice->takes_instalments,
+      "An order may be paid in parts, so only equal charges of one order are a double charge");
   add("--events", choice->events, "URL to which events are sent");
   bank->add_option("--events-only", choice->event_types,
                    "Send only events of these types, such as payment_intent.*,charge.refunded")

@@ -147,10 +147,14 @@ for (const name of ['payment_attempt', 'retryCount', 'ts']) {
   reports(`two tries are found that differ in ${name}`, /Paid twice/,
     payEach(...['1', '2'].map((n) => ({ description: `Order 5, try ${n}`, metadata: { order_id: '5', [name]: n } }))));
 }
-reports('two entries of one order are no finding', null,
-  payEach(...['1', '2'].map((entry) => ({ metadata: { order_id: '43', entry } }))));
-reports('two instalments are no finding', null,
-  payEach(...['1', '2'].map((instalment) => ({ metadata: { order_id: '43', instalment } }))));
+for (const [what, each] of Object.entries({
+  metadata: ['1', '2'].map((part) => ({ metadata: { order_id: '43', part } })),
+  description: ['deposit', 'rest'].map((description) => ({ description, metadata: { order_id: '43' } })),
+  amount: [300, 900].map((amount) => ({ amount, metadata: { order_id: '43' } })),
+})) {
+  reports(`two charges of one order are found although their ${what} differs`, /--instalments/, payEach(...each));
+  reports(`instalments whose ${what} differs are no finding`, null, payEach(...each), '--instalments');
+}
 reports('two customers with equal metadata are no finding', null,
   payEach(...['a', 'b'].map((name) => ({ email: `${name}@shop.example`, metadata: { purchase: 'ticket' } }))));
 reports('a return is found that is refunded twice', /Refunded twice: 3.00 eur, order_id 41, reference return-7/,

@@ -92,11 +92,11 @@ TEST_F(Provider, AConnectedAccountHasObjectsAndKeysOfItsOwn) {
   expect_calm(0, {"resource_missing", R"("account":"acct_1")", "account_invalid"});
 }
 
-TEST_F(Provider, ChargesThatDifferInUnknownMetadataAreNamedButNotCounted) {
+TEST_F(Provider, ChargesOfOneOrderArePaidTwiceWhateverElseDiffers) {
   shop(
       "for part in 1 2; do api payment_intents $pay -d payment_method=pm_card_visa "
       "-d metadata[order]=7 -d metadata[job_id]=$part >/dev/null; done");
-  expect_calm(0, {"Perhaps paid twice: 12.00 eur, order 7", "differ only in the metadata job_id"});
+  expect_calm(1, {"Paid twice: 12.00 eur, order 7", "--instalments"});
 }
 
 TEST_F(Provider, ItStoresHarmlessParametersAndRefusesThoseThatMoveMoney) {
