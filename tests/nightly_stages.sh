@@ -37,7 +37,7 @@ stages=(
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
+  "compose          5 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
   "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "adoption         2 the box office with buyers in k6 or Locust that never retry; k6 needs micromamba"
@@ -185,7 +185,7 @@ upgrades() {
   for trace in tests/e2e/release/traces/*.json; do
     upgrade 9597489 replay --quiet "$trace"
   done
-  for commit in 9597489 9323a4c 580e893b b3eeac86; do
+  for commit in 9597489 9323a4c 580e893b b3eeac86 a46c9072; do
     upgrade "$commit" run --seeds "$(fresh_seeds 4 20)" "${options[@]}"
     DRAWPROOF_NO_FAULTS=1 upgrade "$commit" run --seeds "$(fresh_seeds 2 3)" "${options[@]}"
   done
@@ -232,6 +232,7 @@ programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() {
   tests/traces/compose/run "$build" "$(size 10 500)"
   tests/traces/compose/false_passes/run "$build"
+  tests/traces/compose/false_passes/verdicts "$build"
 }
 
 aimed() {

@@ -4,7 +4,6 @@
 #include <array>
 #include <span>
 
-#include "system/input/options.h"
 #include "traces/text.h"
 
 namespace traces {
@@ -19,87 +18,79 @@ struct Wording {
 
 // By BlindSpot::Kind.
 constexpr std::array kWordings{
-    Wording{"undecoded_connection",
-            "the connections {0} ({1}) are not decoded, so a race between their requests may be "
-            "missed",
-            "If they use TLS, turn it off for the simulation. docs/reference/calls.md lists the "
-            "protocols that are decoded"},
+    Wording{"no_check", "nothing checks the result of a run",
+            "Add `checks`, `tables`, an assertion, or a final service that asks the system"},
+    Wording{"no_write", "no request changed anything, even without faults: {1}",
+            "`test --seed 1 --no-faults --calls` shows the requests and their responses"},
     Wording{
-        "unnamed_charge",
-        "charges of {0} name no order (their metadata: {1}), so a double charge is only noticed "
-        "if a fault has caused it",
-        "Add metadata[order] to each, or compare the charges with the orders in a check"},
-    Wording{
-        "unnamed_refund",
-        "refunds of {0} name no return (their metadata: {1}), so a double refund is only noticed "
-        "if a fault has caused it",
-        "Add metadata[return] to each, or count the refunds in a check"},
-    Wording{"similar_charges",
-            "{0} has charged one order more than once. The charges differ ({1}), so the provider "
-            "takes them for instalments",
-            "Send the same values with each try, or compare the charges with the orders in a final "
-            "service. Metadata that only tells tries apart needs the word attempt in its name"},
-    Wording{"spared_file",
-            "a power loss of {0} has spared unsynced changes that another machine had seen: {1}",
-            "To test whether they are durable, mount that folder in one service only"},
-    Wording{"fault_cut_short", "faults at {0} were cut short when the time for faults ended: {1}",
-            "Make `duration` longer"},
-    Wording{"fault_without_effect", "faults at {0} have had no effect, and count as not tried: {1}",
-            "`replay --calls` shows what a run does at that moment"},
-    Wording{"fault_never_struck", "faults at {0} have never struck: {1}",
-            "Their time or call must come while faults strike"},
-    Wording{"impossible_kind",
-            "these kinds of faults never strike, because they have no target: {1}",
+        "unchecked_rows", "the clients change rows, but nothing checks them: {1}",
+        "Add `checks` or `tables` for stock and money, or a final service that asks the system"},
+    Wording{"empty_table", "each check reads a table that has no row, even after the clients: {1}",
+            "Let the clients take the path that writes it"},
+    Wording{"no_fault", "no fault took effect", "See `faults` in x-drawproof, or run more seeds"},
+    Wording{"impossible_kind", "these kinds of faults have no target: {1}",
             "Remove them from `faults`"},
-    Wording{"server_down",
-            "{0} fails even without faults. That does not count, because it has no healthcheck",
-            "Give it one. If it only starts before what it needs, give it `restart` too"},
-    Wording{
-        "other_timing",
-        "the final checks of the first run have failed, and hold in seed 1 without faults, where "
-        "they come at another time: {1}",
-        "Change `duration` to see whether that time matters"},
+    Wording{"server_down", "{0} fails even without faults, and stays down",
+            "If it only starts before what it needs, give it `restart`"},
     Wording{"no_test_command",
             "no test command has run, because no service reports antithesis_setup in time",
             "Report it when {0} can begin"},
-    Wording{"no_start_up", "no fault was injected, because a server could not start in seed 1", ""},
-    Wording{"no_check", "nothing was checked but crashes",
-            "Add a client, checks or tables, a final service, a healthcheck or an assertion"},
-    Wording{"no_fault", "no fault has struck, so nothing is known about how it survives one", ""},
-    Wording{"other", "{1}", ""},
-    Wording{"unread_rows", "the rows were not judged: {1}",
+    Wording{"other_timing",
+            "the final checks fail in the first run, and pass in seed 1 without faults, where they "
+            "come at another time: {1}",
+            "Change `duration` to see whether that time matters"},
+    Wording{"unread_rows", "the rows of some runs were not checked: {1}",
             "docs/reference/checks.md says what reading needs"},
-    Wording{"no_rest", "the rows were judged although the system had not come to rest: {1}",
-            "A later write may be missed. Make `rest` shorter than the time between two of them"},
-    Wording{"undecided_rows",
-            "some runs have other rows than the serial runs that were tried, but nothing that "
-            "shows them to be wrong",
-            "Name fewer tables, or write a check"},
-    Wording{"ignored_column",
-            "these columns seem to hold ids or tokens, and were not compared: {1}",
-            "If their values matter, write a check"},
     Wording{"uncompared_payment",
             "a fault may have doubled a payment, but the same run without faults has died",
             "Run that seed with --no-faults"},
-    Wording{"idle_client",
-            "{0} has only read, or has been refused, even without faults. So no sale is tested",
-            "See what it does with --seed 1 --no-faults --calls. If the database lacks data, load "
-            "it in `post_start`, and repeat that until the server listens"},
-    Wording{"unjudged_client",
-            "nothing checks the stock and the orders after faults, because {0} may then fail. The "
-            "tables that were seen to change: {1}",
-            "Name those of stock and money in `tables` of x-drawproof, or write `checks`"},
+    Wording{"refused_with_effect",
+            "a client was refused, but the rows are those of a run that accepts its request: {1}",
+            "Unless that response means \"already done\", it is a bug. A server that does not know "
+            "whether it has committed must respond with 5xx"},
+    Wording{"stale_trace", "these traces neither reproduce their failure nor show it fixed: {1}",
+            "Replace each with the trace of a new search, or delete it"},
+    Wording{"unread_payments", "the records of {1} were not read, so payments were not checked",
+            "Name that directory too"},
+    Wording{"unmatched_payments", "transactions at the provider fit no payment ({1}, listed above)",
+            "`drawproof payments` lists and settles those that the lottery has seen"},
+    Wording{"other", "{1}", ""},
+    Wording{"untried_faults", "{1}", ""},
+    Wording{"undecoded_connection", "races over the connections {0} ({1}), which are not decoded",
+            "If they use TLS, turn it off for the simulation"},
+    Wording{"unnamed_charge",
+            "a double charge without a fault, because charges of {0} name no order (their "
+            "metadata: {1})",
+            "Add metadata[order]"},
+    Wording{"unnamed_refund",
+            "a double refund without a fault, because refunds of {0} name no return (their "
+            "metadata: {1})",
+            "Add metadata[return]"},
+    Wording{"no_refusal",
+            "limits such as the stock, because no request was refused in the run without faults",
+            "Let the clients want more than there is"},
     Wording{"stopped_client",
-            "{0} still ran long after the faults, and was stopped. So a server that hangs may be "
-            "missed",
-            "Give it a time limit for each request, or make `grace` longer"},
-    Wording{
-        "refused_with_effect",
-        "a client was refused, but the rows are those of a run that accepts its request: {1}",
-        "Unless that answer means \"already done\", it is a mistake. A server that does not know "
-        "whether it has committed must answer with 5xx"}};
-static_assert(kWordings.size() ==
-              static_cast<std::size_t>(BlindSpot::Kind::refused_with_effect) + 1);
+            "the rest of the script of {0}, which was stopped because it still ran long after the "
+            "faults",
+            "Give its requests a time limit, or make `grace` longer"},
+    Wording{"stored_code", "races inside these calls, which could not be interleaved: {1}", ""},
+    Wording{"late_effects", "effects that come more than {1} after the clients have ended", ""},
+    Wording{"no_rest", "writes after the checks, because the system never became idle: {1}",
+            "Make `grace` longer, or `rest` shorter than the time between two writes"},
+    Wording{"undecided_rows",
+            "{1} had other rows than the serial runs, but nothing shows them to be wrong",
+            "Name fewer tables, or write a check"},
+    Wording{"ignored_column", "these columns, which seem to hold ids or tokens: {1}", ""},
+    Wording{"spared_file",
+            "a power loss of {0} has spared unsynced changes that another machine had seen: {1}",
+            ""},
+    Wording{"unsimulated_key", "the limits that these keys set: {1}", ""},
+    Wording{"fault_cut_short", "faults at {0} were cut short when the time for faults ended: {1}",
+            "Make `duration` longer"},
+    Wording{"fault_without_effect", "faults at {0} have had no effect: {1}", ""},
+    Wording{"fault_never_struck", "faults at {0} were never injected: {1}", ""},
+    Wording{"host_problem", "a run could not be evaluated on this machine: {1}", ""}};
+static_assert(kWordings.size() == static_cast<std::size_t>(BlindSpot::Kind::host_problem) + 1);
 
 // Those that share a sentence.
 struct SpotGroup {
@@ -112,7 +103,8 @@ struct SpotGroup {
   std::string words(std::string_view pattern) const {
     constexpr std::size_t kNamed = 3;
     const std::span named = std::span(subjects).first(std::min(kNamed, subjects.size()));
-    std::string listed = named.empty() ? "none" : fmt::format("{}", fmt::join(named, "; "));
+    const char* const none = kind == BlindSpot::Kind::undecided_rows ? "some runs" : "none";
+    std::string listed = named.empty() ? none : fmt::format("{}", fmt::join(named, "; "));
     if (subjects.size() > kNamed) {
       listed += fmt::format("; and {} more", subjects.size() - kNamed);
     }
@@ -143,6 +135,28 @@ std::vector<SpotGroup> groups_of(const BlindSpots& spots) {
 
 }  // namespace
 
+std::string_view to_string(BlindSpot::Kind kind) {
+  return kWordings.at(static_cast<std::size_t>(kind)).name;
+}
+
+GapKinds acceptable_gaps() {
+  GapKinds kinds;
+  for (std::size_t i = 0; i <= static_cast<std::size_t>(BlindSpot::Kind::stale_trace); ++i) {
+    kinds.insert(static_cast<BlindSpot::Kind>(i));
+  }
+  return kinds;
+}
+
+bool has_kind(const BlindSpots& spots, BlindSpot::Kind kind) {
+  return std::ranges::find(spots, kind, &BlindSpot::kind) != spots.end();
+}
+
+bool is_unevaluated(const BlindSpots& spots) {
+  using enum BlindSpot::Kind;
+  return has_kind(spots, unread_rows) || has_kind(spots, uncompared_payment) ||
+         has_kind(spots, host_problem);
+}
+
 void add(BlindSpots& to, const BlindSpots& more) {
   constexpr std::ptrdiff_t kMostOfAKind = 100;
   for (const BlindSpot& spot : more) {
@@ -160,17 +174,10 @@ std::vector<std::string> sentences_of(const BlindSpots& spots) {
   return sentences;
 }
 
-std::string rows_of(const BlindSpots& spots) {
-  std::string rows;
-  for (const std::string& sentence : sentences_of(spots)) {
-    rows += "Warning        " + input::harmless(sentence) + "\n";
-  }
-  return rows;
-}
-
 faults::Json json_of(const BlindSpots& spots) {
   return json_list(groups_of(spots), [](const SpotGroup& group) -> faults::Json {
     return {{"kind", group.wording().name},
+            {"is_gap", BlindSpot{.kind = group.kind}.is_gap()},
             {"services", group.services},
             {"subjects", group.subjects},
             {"what", group.words(group.wording().what)},
@@ -184,6 +191,7 @@ BlindSpots blind_spots_from(const faults::Json& list) {
     const auto* const wording =
         std::ranges::find(kWordings, group.at("kind").get<std::string>(), &Wording::name);
     if (wording == kWordings.end()) {
+      spots.insert({.kind = BlindSpot::Kind::other, .subject = group.at("what")});
       continue;
     }
     std::vector<std::string> subjects = group.at("subjects");

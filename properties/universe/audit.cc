@@ -15,16 +15,16 @@
 #include "properties/universe/final_disk.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/money.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/rpc/binary.h"
 #include "system/store/gradual_copy.h"
+#include "system/store/read_only_disk.h"
 
 namespace properties {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr const char* kVfs = "unix";  // SQLite's own
 
 // The databases of a lottery, by what they are.
 struct Found {
@@ -88,8 +88,8 @@ class Retold {
     first_us_ = now_us_ = heard_.empty() ? 0 : heard_.front().at_us;
   }
 
-  void read_bank(const fs::path& file) {
-    store::Database books({file.string(), kVfs});
+  void read_bank(const env::DatabaseFile& file) {
+    store::Database books(file);
     store::Query rows = books.query(
         "SELECT sequence, kind, key, reference, amount, again FROM journal"
         " ORDER BY sequence");
@@ -105,29 +105,37 @@ class Retold {
   std::int64_t declines() const { return declines_; }
 
   // `books`: of the ledger. The account may have the payments of others, too.
-  void read_provider(const fs::path& file, store::Database& books) {
-    store::Database account({file.string(), kVfs});
+  // Returns the rows that fit no payment.
+  std::vector<lottery::BankMoved> read_provider(const env::DatabaseFile& file,
+                                                store::Database& books) {
+    store::Database account(file);
+    std::vector<lottery::BankMoved> unmatched;
     store::Query rows = account.query(
         "SELECT sequence, kind, name, reference, amount, movement, object, since FROM journal"
         " WHERE movement <> '' ORDER BY sequence");
     while (rows.step()) {
+      const lottery::BankMoved row{rows.integer(0), rows.text(1),    rows.text(2),
+                                   rows.text(3),    rows.integer(4), 0,
+                                   rows.text(5),    rows.text(6)};
       // After a restore, a refund may be one that the lost lottery has made.
       if (books
               .query("SELECT 1 FROM payments WHERE key = ?1 AND (since_us = ?2 OR object = ?3)",
                      rows.text(2), rows.integer(7), rows.text(6))
               .step()) {
-        provided_.push_back({rows.integer(0), rows.text(1), rows.text(2), rows.text(3),
-                             rows.integer(4), 0, rows.text(5), rows.text(6)});
+        provided_.push_back(row);
+      } else {
+        unmatched.push_back(row);
       }
     }
     store::Query declined = account.query(
         "SELECT count(*) FROM objects WHERE kind = 'event' AND"
         " instr(json, '\"type\":\"payment_intent.payment_failed\"')");
     declines_ += declined.step() ? declined.integer(0) : 0;
+    return unmatched;
   }
 
-  void read_auditor(const fs::path& file) {
-    store::Database journal({file.string(), kVfs});
+  void read_auditor(const env::DatabaseFile& file) {
+    store::Database journal(file);
     store::Query rows =
         journal.query("SELECT sequence, topic, kind, payload FROM notifications ORDER BY sequence");
     while (rows.step()) {
@@ -315,12 +323,12 @@ void complete_log_of(FinalReplica& replica, const std::vector<FinalReplica>& oth
   }
 }
 
-void begin_from(const std::string& file, Oracle& oracle) {
+void begin_from(const std::string& file, const store::ReadOnlyDisk& disk, Oracle& oracle) {
   if (!fs::is_regular_file(file) || fs::is_empty(file)) {
     throw AuditError(file + ": there is no such checkpoint, or it is empty");
   }
   try {
-    store::Database books({file, kVfs});
+    store::Database books(disk.file(file));
     oracle.begin_from(*all_rows_of(books), lottery::request_hash);
   } catch (const std::exception& error) {
     throw AuditError(
@@ -330,7 +338,7 @@ void begin_from(const std::string& file, Oracle& oracle) {
 }
 
 void save_checkpoint(store::Database& books, const std::string& file) {
-  const env::DatabaseFile part{file + ".part", kVfs};
+  const env::DatabaseFile part{file + ".part", "unix"};
   try {
     constexpr int kAllPages = -1;
     store::GradualCopy(books, part).go_on(kAllPages);
@@ -369,6 +377,29 @@ void require_log_after(std::int64_t trusted, const FinalReplica& replica, const 
   }
 }
 
+// Those that the ledger has seen, and those that only the provider knows. What staff have settled
+// is in the books.
+void note_unmatched(const std::vector<lottery::BankMoved>& of_provider, store::Database& books,
+                    Audit& audit) {
+  const auto note = [&audit](const std::string& movement, const std::string& kind,
+                             std::int64_t amount) {
+    audit.unmatched[movement] = kind + " of " + lottery::money(amount);
+  };
+  for (store::Query row = books.query("SELECT movement, kind, amount FROM strays"); row.step();) {
+    note(row.text(0), row.text(1), row.integer(2));
+  }
+  for (const lottery::BankMoved& row : of_provider) {
+    if (!books
+             .query("SELECT 1 FROM sessions WHERE user = ?1 AND id = ?2 || ?3",
+                    lottery::kLedgerItself, lottery::kSettledNote, row.movement)
+             .step()) {
+      note(row.movement, row.kind, row.amount);
+      audit.report.tally.charges += row.kind == "charge" ? 1 : 0;
+      audit.report.tally.refunds += row.kind == "refund" ? 1 : 0;
+    }
+  }
+}
+
 // Such money is still in a balance, or has been paid out of it again.
 void judge_unbooked_payouts(Audit& audit) {
   if (audit.corrected.awaits_confirmation) {
@@ -391,22 +422,24 @@ void judge_unbooked_payouts(Audit& audit) {
 Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard,
             const AuditCheckpoints& checkpoints) {
   const Found found = find(folders);
+  const store::ReadOnlyDisk read_only;
   Oracle oracle;
   if (!checkpoints.from.empty()) {
-    begin_from(checkpoints.from, oracle);
+    begin_from(checkpoints.from, read_only, oracle);
   }
   const std::int64_t trusted = oracle.reference().applied_index();
   Retold retold(oracle, std::move(heard));
   if (found.bank) {
-    retold.read_bank(*found.bank);
+    retold.read_bank(read_only.file(*found.bank));
   }
   if (found.auditor) {
-    retold.read_auditor(*found.auditor);
+    retold.read_auditor(read_only.file(*found.auditor));
   }
   std::vector<std::unique_ptr<FinalDisk>> disks;
   FinalState final;
   for (const fs::path& folder : found.replicas) {
-    disks.push_back(std::make_unique<FinalDisk>(node_of(folder), folder.string(), kVfs));
+    disks.push_back(
+        std::make_unique<FinalDisk>(node_of(folder), folder.string(), read_only.file(folder).vfs));
   }
   // The log from which a leader would be elected. If a majority of the disks is here, it has every
   // committed entry.
@@ -425,9 +458,9 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   result.lost_payouts = retold.take_lost_payouts(*furthest.books);
   result.uses_provider = furthest.books->query("SELECT 1 FROM provider").step();
   result.provider = found.provider.has_value();
-  result.strays = std::ssize(read_rows(*furthest.books, {"strays", "movement"}));
+  std::vector<lottery::BankMoved> unmatched;
   if (found.provider) {
-    retold.read_provider(*found.provider, *furthest.books);
+    unmatched = retold.read_provider(read_only.file(*found.provider), *furthest.books);
   } else {
     oracle.miss_provider();
   }
@@ -444,6 +477,7 @@ Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> hea
   result.report.end = retold.now();
   result.report.tally = oracle.tally();
   result.report.tally.declines = retold.declines();
+  note_unmatched(unmatched, *furthest.books, result);
   result.corrected = read_corrected(*furthest.books);
   for (const auto& property : oracle.properties()) {
     result.report.properties.push_back({std::string(property->id()),

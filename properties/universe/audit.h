@@ -7,6 +7,7 @@
 // browsers have recorded it.
 #pragma once
 
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -33,11 +34,14 @@ struct Audit {
   bool auditor = false;  // ... and the auditor's journal
   bool provider = false;  // ... and those of `drawproof bank`
   bool uses_provider = false;
-  std::int64_t strays = 0;  // movements at the provider that fit no payment
+  // Transactions at the provider that fit no payment: their kind and amount, by id.
+  std::map<std::string, std::string> unmatched;
   std::vector<DrawRecord> draws;
   // The log says that a restore has lost them, so nobody knows who asked for them.
   std::vector<lottery::BankMoved> lost_payouts;
   Corrected corrected;
+
+  bool has_read_payments() const { return uses_provider ? provider : bank; }
 };
 
 // Something that a user did or saw, as his browser told it.
@@ -55,7 +59,7 @@ struct AuditCheckpoints {
 };
 
 // `folders`: of servers, or folders that hold those of servers. Nobody may use them meanwhile.
-// Finishes what a crash has interrupted in a database, as the next start of its server would.
+// It changes none of their files: what a crash has interrupted is finished in memory.
 // `heard`: in the order of time; may be empty. Properties about users need it.
 // Errors: AuditError; store::Error when a file is damaged.
 Audit audit(const std::vector<std::string>& folders, std::vector<HeardEvent> heard,

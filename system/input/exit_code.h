@@ -11,9 +11,10 @@ enum ExitCode : int {
   kLivenessViolated = 3,
   kNonDeterminism = 4,
   kAborted = 5,
-  kInternalError = 6,
-  kQuotaMissed = 7,    // everything holds, but a sweep reached some probe less often than required
-  kUnsupported = 8,    // a guest needs what is not simulated
+  kInconclusive = 6,  // nothing has failed, but the test could not have failed or was not evaluated
+  kQuotaMissed = 7,   // everything holds, but a sweep reached some probe less often than required
+  kUnsupported = 8,   // a guest needs what is not simulated
+  kInternalError = 9,  // of drawproof or of the machine on which it runs, so there is no verdict
   kInterrupted = 130,  // as shells report SIGINT
 };
 

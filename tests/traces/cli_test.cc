@@ -364,7 +364,7 @@ TEST(Interrupt, OneRunTellsWhatItFound) {
       run_program(drawproof(), {"run", "--scenario", "deadline_rush", "--seed", "1"}, SIGINT,
                   milliseconds(300));
   EXPECT_EQ(ended.code, 130) << ended.err;
-  EXPECT_NE(ended.out.find("INTERRUPTED"), std::string::npos) << ended.out;
+  EXPECT_NE(ended.out.find("INCONCLUSIVE: interrupted"), std::string::npos) << ended.out;
   EXPECT_TRUE(last_line(ended.out).starts_with("Run it again   " + commands::quoted(drawproof()) + " run"))
       << ended.out;
 }
@@ -376,7 +376,8 @@ TEST(Interrupt, ASweepGivesItsSummary) {
                     milliseconds(3000));
     EXPECT_EQ(ended.code, 130) << ended.err;
     EXPECT_NE(ended.out.find(", interrupted\n"), std::string::npos) << ended.out;
-    EXPECT_NE(ended.out.find("Verdict        INTERRUPTED; "), std::string::npos) << ended.out;
+    EXPECT_NE(ended.out.find("Verdict        INCONCLUSIVE: interrupted"), std::string::npos)
+        << ended.out;
   }
 }
 
@@ -428,7 +429,7 @@ TEST(ExitCode, ASafetyViolationIsOneAndCanBeRunAgain) {
   ASSERT_NE(failing, "") << sweep.out;
   const Ended again = run_program(program, words_of(failing));
   EXPECT_EQ(again.code, 1);
-  EXPECT_NE(again.out.find("VIOLATED. A safety property"), std::string::npos) << again.out;
+  EXPECT_NE(again.out.find("Verdict        FAIL\n"), std::string::npos) << again.out;
   EXPECT_NE(again.out.find("\nRun it again   " + commands::quoted(program)), std::string::npos) << again.out;
   EXPECT_TRUE(last_line(again.out).starts_with("See it         " + commands::quoted(program) + " view findings/"))
       << again.out;
@@ -458,7 +459,7 @@ TEST(ExitCode, ALivenessViolationIsThree) {
   const std::string scenario = folder.write("s.json", json.dump());
   const Ended ended = run_drawproof({"run", "--scenario", scenario, "--plan", plan});
   EXPECT_EQ(ended.code, 3) << ended.out;
-  EXPECT_NE(ended.out.find("STUCK."), std::string::npos);
+  EXPECT_NE(ended.out.find("FAIL: not everything came to an end"), std::string::npos);
   const Ended sweep =
       run_drawproof({"run", "--scenario", scenario, "--plan", plan, "--seeds", "1..2"});
   EXPECT_EQ(sweep.code, 3) << sweep.out;

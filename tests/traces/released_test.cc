@@ -111,7 +111,7 @@ TEST(Released, ATraceOf580e893bIsReplayedAndShown) {
 TEST(Released, APathOf580e893bIsFollowed) {
   const Ended replayed = run_drawproof({"replay", stored_by("580e893b", "path.json")});
   EXPECT_EQ(replayed.code, 0) << replayed.out << replayed.err;
-  EXPECT_NE(replayed.out.find("HOLDS on this path"), std::string::npos) << replayed.out;
+  EXPECT_NE(replayed.out.find("PASS on this path"), std::string::npos) << replayed.out;
 }
 
 TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) { expect_offered("9323a4c", 40); }

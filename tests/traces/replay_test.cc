@@ -113,7 +113,7 @@ TEST(SaveTrace, AFullDiskCostsTheTraceAndNotTheReport) {
   const Ended ended = run_with_small_files("trap '' XFSZ; ", file);
   EXPECT_EQ(ended.code, 2);
   EXPECT_EQ(ended.err, "drawproof: --save-trace: " + file + " cannot be written\n");
-  EXPECT_NE(ended.out.find("\nVerdict        HOLDS"), std::string::npos);
+  EXPECT_NE(ended.out.find("\nVerdict        PASS"), std::string::npos);
   EXPECT_EQ(ended.out.find("\nTrace "), std::string::npos);
   EXPECT_TRUE(folder.list().empty());
 }

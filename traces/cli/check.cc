@@ -43,7 +43,7 @@ int check_all(const CheckOptions& options) {
     const lin::CheckReport report = check_history(options, file);
     const int own = report.verdict == lin::Verdict::linearizable       ? kHolds
                     : report.verdict == lin::Verdict::not_linearizable ? kSafetyViolated
-                                                                       : kInternalError;
+                                                                       : kInconclusive;
     wrong += own == kSafetyViolated ? 1 : 0;
     code = own == kSafetyViolated || code == kHolds ? own : code;
     if (options.json) {

@@ -8,6 +8,7 @@
 #include "traces/compose/origin.h"
 #include "traces/compose/project/loader.h"
 #include "traces/fuzz/campaign_file.h"
+#include "traces/text.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -126,6 +127,26 @@ std::vector<std::string> Choice::files() const {
   return files;
 }
 
+// Whoever runs the command in a project's directory would take the lottery's pass for the
+// project's.
+void Choice::refuse_unnamed_system() const {
+  const auto is_given = [](const CLI::Option* option) { return option && option->count() != 0; };
+  const auto command = std::ranges::find_if(commands_with_file_, &CLI::App::parsed);
+  if (lottery_ == nullptr || command == commands_with_file_.end() ||
+      is_given((*command)->get_option_no_throw("--scenario")) ||
+      std::ranges::any_of(of_lottery_, is_given) ||
+      !compose::has_default_file(".", from_environment)) {
+    return;
+  }
+  const std::string& name = (*command)->get_name();
+  const std::string scenarios =
+      name == "prove" ? "tiny" : fmt::to_string(fmt::join(lottery_->default_scenarios, " "));
+  throw faults::InputError(fmt::format(
+      "{1}: this directory has a Compose file, so say what to test. The project: {0} {1} .  The "
+      "lottery: {0} {1} --scenario {2}",
+      called_as_, name, scenarios));
+}
+
 commands::Chosen Choice::choose_lottery(const commands::Clues& clues) const {
   if (lottery_ != nullptr) {
     refuse_given(of_compose_, "it is only for a Compose file, and this is the lottery");
@@ -154,11 +175,15 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
                      .called_as = called_as_,
                      .environment = from_environment,
                      .scenario = origin ? origin->scenario : faults::Json(),
-                     .has_faults = clues.has_faults};
+                     .has_faults = clues.has_faults,
+                     .is_search = clues.is_search};
   if (named.size() > 1) {
     call.more_files.emplace(named.begin() + 1, named.end());
   }
   if (call.file.empty() && !origin) {
+    if (clues.need == commands::Need::new_runs && clues.campaign.empty()) {
+      refuse_unnamed_system();
+    }
     return choose_lottery(clues);
   }
   refuse_given(of_lottery_, "it is only for the lottery, and this is a Compose file", call.file);

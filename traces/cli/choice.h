@@ -42,6 +42,7 @@ class Choice {
  private:
   void offer_more_files(CLI::App& command);
   std::string named_file() const;
+  void refuse_unnamed_system() const;
   commands::Chosen choose_lottery(const commands::Clues& clues) const;
 
   std::string called_as_;

@@ -36,6 +36,9 @@ void say_survey(const Project& project) {
   for (const std::string& note : project.notes) {
     say_row("Note", project.redactor.redacted(note));
   }
+  if (!project.unsimulated_keys.empty()) {
+    say_row("Note", fmt::format("not simulated: {}", fmt::join(project.unsimulated_keys, ", ")));
+  }
   compose::Words unchecked;
   for (const Service& service : project.services) {
     if (service.image && !service.health && service.role == compose::Role::server) {
@@ -91,6 +94,11 @@ void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Sc
     }
     if (!others.empty()) {
       say_row("", fmt::format("--force --script FILE takes another: {}", fmt::join(others, ", ")));
+    }
+    for (const std::string& url : script->remote_imports) {
+      say_row("To fix", fmt::format("{} imports {}, and the simulation is offline. Save that file "
+                                    "beside the script, and import it by its path",
+                                    script->file, url));
     }
     if (script->keeps_its_load) {
       say_row("", "each run plays all its scenarios, so reduce them to a few users");

@@ -34,15 +34,16 @@ std::string about(bool has_lottery) {
 
 constexpr const char* kExitCodes =
     "Exit codes:\n"
-    "  0    every property holds\n"
-    "  1    a safety property was violated\n"
-    "  2    wrong usage or input\n"
-    "  3    a liveness property was violated\n"
-    "  4    two runs that should be the same differ\n"
-    "  5    a process of the system under test aborted\n"
-    "  6    internal error; for `check`: undecided; for `prove`: incomplete\n"
-    "  7    a coverage probe fired less often than --quota demands\n"
-    "  8    a guest needs what is not simulated\n"
+    "  0    PASS, or PROVED\n"
+    "  1    FAIL: a safety property was violated\n"
+    "  2    error: wrong usage or input\n"
+    "  3    FAIL: a liveness property was violated\n"
+    "  4    FAIL: two runs that should be the same differ\n"
+    "  5    FAIL: a process of the system under test aborted\n"
+    "  6    INCONCLUSIVE: the test could not have failed, or was not evaluated\n"
+    "  7    FAIL: a reachability check was missed\n"
+    "  8    INCONCLUSIVE: a guest needs what is not simulated\n"
+    "  9    error of drawproof, or of this machine\n"
     "  130  interrupted";
 
 std::uint64_t seeded_choice(std::uint64_t seed, std::string_view purpose, std::uint64_t number) {
@@ -94,15 +95,15 @@ class CommandLine {
 
   void add_prove() {
     const std::string of_compose =
-        "With a Compose file: run one seed once for each single fault that its services take, or\n"
-        "with --only orders once for each order of the database calls of concurrent requests.";
+        "With a Compose file: run one seed once for each order of the database calls of two\n"
+        "concurrent requests, and once for each single fault that its services take.";
     CLI::App& prove = commands::prove_command(
         program_, choose_,
         lottery_ == nullptr ? of_compose : lottery_->prover->about() + "\n" + of_compose, action_);
     choice_.offer_file(prove);
     for (const auto& [name, note] :
-         {std::pair("--only", "The default for a Compose file is faults"),
-          {"--faults", "The orders of a Compose file have no fault, unless 1 is given"},
+         {std::pair("--faults",
+                    "With --only orders, 1 adds a fault to each order of a Compose file"),
           {"--seed", "For a Compose file, also of the run whose requests are put in every order"},
           {"--memory", "It has no effect for a Compose file"}}) {
       CLI::Option* const option = prove.get_option(name);

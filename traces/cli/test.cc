@@ -55,7 +55,9 @@ void add_test(CLI::App& program, Choice& choice, Action& action) {
     }
     commands::check_run_options(*options);  // before the choice, which takes a whole run
     commands::set_hang_limit(*options);
-    return choice.choose({.need = commands::Need::new_runs, .has_faults = !options->has_no_faults});
+    return choice.choose({.need = commands::Need::new_runs,
+                          .has_faults = !options->has_no_faults,
+                          .is_search = !options->seeds.empty()});
   };
   commands::when_chosen(test, action, choose, [options](const commands::Chosen& chosen) {
     return commands::run_seeds(chosen, *options);

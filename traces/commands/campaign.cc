@@ -23,7 +23,8 @@ int show(const Choose& choose, const CampaignOptions& options) {
   Clues clues{.need = Need::words_only, .campaign = options.db};
   const Chosen latest = choose(clues);
   fuzz::CampaignFile file(options.db, fuzz::Access::read);
-  const fuzz::Overview overview = fuzz::overview(file.database());
+  fuzz::Overview overview = fuzz::overview(file.database());
+  overview.code = code_of(overview.findings);
   std::map<std::string, Chosen> by_scenario;
   const auto system_of = [&](const fuzz::FindingView& finding) -> const System& {
     clues.scenario = finding.smallest.scenario;

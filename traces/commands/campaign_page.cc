@@ -155,7 +155,7 @@ std::string article_of(const System& system, const FindingView& finding,
   text += !finding.retried.empty()
               ? element(fixed ? "p class=good" : "p class=soft", html_text(retried_text(finding)))
           : fails ? steps_of(told)
-          : holds ? element("p class=good", "Its trace holds with this program.")
+          : holds ? element("p class=soft", "Its trace does not fail with this program.")
           : kept  ? element("p class=soft", "This program cannot run its trace.")
                   : element("p class=soft", "There is no trace to run again.");
   const std::string where = fmt::format("In {} runs, with program {}, {}", finding.count,
@@ -166,7 +166,8 @@ std::string article_of(const System& system, const FindingView& finding,
   }
   text += element("p", element("code", html_text(reproduce(system, finding))));
   if (kept) {
-    text += element("p", element("code", html_text(system.name + " view " + trace)));
+    text +=
+        element("p", element("code", html_text(system.name + " view " + commands::quoted(trace))));
   }
   const std::string status = element("strong", title_of(finding.status));
   return element(fixed ? "article class=fixed" : "article",
@@ -240,14 +241,29 @@ std::string coverage_of(const System& system, const fuzz::Overview& overview) {
 }
 
 std::string checks_of(const fuzz::Overview& overview) {
-  const std::set<std::string> violated = violated_in(overview);
   std::string rows;
-  for (const std::string& check : overview.evidence.properties) {
-    rows += element("tr", (violated.contains(check) ? element("td class=bad", "Failed")
-                                                    : element("td class=good", "Passed")) +
-                              cell(check));
+  for (const auto& [check, status] : statuses_of_checks(overview)) {
+    const char* const tag = status == fuzz::CheckStatus::passed   ? "td class=good"
+                            : status == fuzz::CheckStatus::failed ? "td class=bad"
+                                                                  : "td class=soft";
+    rows += element("tr", element(tag, title_of(status)) + cell(check));
   }
   return rows.empty() ? "" : element("h2", "Checks") + element("table", rows);
+}
+
+std::string verdict_of(const traces::Conclusion& conclusion) {
+  using enum traces::Conclusion::Kind;
+  const char* const tag = conclusion.kind == pass   ? "p class=good"
+                          : conclusion.kind == fail ? "p class=bad"
+                                                    : "p";
+  std::string text = element(tag, element("strong", html_text(conclusion.headline())));
+  for (const std::string& reason : conclusion.reasons()) {
+    text += element("p", html_text(reason));
+  }
+  for (const std::string& caveat : conclusion.caveats()) {
+    text += element("p class=soft", html_text(caveat));
+  }
+  return text;
 }
 
 std::string aimed_search_of(const aim::Coverage& coverage) {
@@ -266,14 +282,11 @@ std::string aimed_search_of(const aim::Coverage& coverage) {
 std::string page_of(const System& system, const fuzz::Overview& overview,
                     const Explanations& explanations) {
   const std::vector<const FindingView*> all = by_status(overview);
-  const std::string title =
-      fmt::format("{} findings in {} runs", all.size(), sum_of(overview).runs);
+  const std::string title = fmt::format("{} finding{} in {} runs", all.size(),
+                                        all.size() == 1 ? "" : "s", sum_of(overview).runs);
   std::string body = element("h1", title);
   body += element("p class=soft", html_text("Run again by " + system.title()));
-  body += statuses_of(overview);
-  for (const std::string& warning : sentences_of(overview.evidence.blind_spots)) {
-    body += element("p", element("strong", "Warning") + ": " + html_text(warning));
-  }
+  body += verdict_of(conclusion_of(overview)) + statuses_of(overview);
   for (const FindingView* finding : all) {
     body += article_of(system, *finding, explanations);
   }
@@ -325,11 +338,19 @@ int write_page(const System& system, const PageOptions& options) {
       try_known_findings(system, options.findings.empty() ? last.folder : options.findings,
                          terminal::processors(), nullptr, choice);
   const Explanations explanations = review_database(system, known, last.known, overview);
+  overview.code = code_of(overview.findings);
+  // No search has run since the latest campaign found these, so nothing shows that they are gone.
+  for (const FindingView& finding : overview.not_reproduced) {
+    if (!last.known.contains(finding.id)) {
+      overview.evidence.blind_spots.insert(
+          {.kind = traces::BlindSpot::Kind::stale_trace, .subject = best_trace(finding)});
+    }
+  }
   traces::save_text(page_of(system, overview, explanations), options.out, options.force,
                     "--output");
   traces::say("{}: {} findings\n", options.out, by_status(overview).size());
   print_statuses(stdout, overview);
-  traces::say("{}", rows_of(overview.evidence.blind_spots));
+  traces::say("{}", rows_of(conclusion_of(overview)));
   write_reports(overview, report_context(system, overview), {"", "", nullptr, options.summary});
   return kHolds;
 }

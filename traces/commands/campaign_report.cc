@@ -135,6 +135,14 @@ fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
   return sum;
 }
 
+int code_of(const std::vector<FindingView>& findings) {
+  int code = kHolds;
+  for (const FindingView& finding : findings) {
+    code = terminal::worse(terminal::exit_code(finding.cause.kind), code);
+  }
+  return code;
+}
+
 std::string kinds_of_runs(std::uint64_t seeds, std::uint64_t aimed_runs) {
   return aimed_runs == 0 ? "" : fmt::format("; {} seeds and {} aimed runs", seeds, aimed_runs);
 }
@@ -224,11 +232,11 @@ void print_overview(const System& system, const fuzz::Overview& overview,
   } else {
     system.print_probes(overview.probes);
   }
-  traces::say("{}Findings       {}\n", rows_of(overview.evidence, true), overview.findings.size());
+  traces::say("{}Findings       {}\n", rows_of(overview.evidence), overview.findings.size());
   for (const FindingView& finding : overview.findings) {
     print_findings(stdout, system_of(finding), {finding});
   }
-  traces::say("{}", rows_of(overview.evidence.blind_spots));
+  traces::say("{}", rows_of(conclusion_of(overview)));
 }
 
 Json overview_json(const System& system, const fuzz::Overview& overview) {
@@ -259,7 +267,7 @@ Json overview_json(const System& system, const fuzz::Overview& overview,
   json["findings"] = json_list(overview.findings, finding_json);
   json["fixed"] = json_list(overview.fixed, finding_json);
   json["not_reproduced"] = json_list(overview.not_reproduced, finding_json);
-  json.update(json_of(overview.evidence, violated_in(overview)));
+  json.update(json_of_evidence(overview));
   return json;
 }
 

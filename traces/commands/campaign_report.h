@@ -31,4 +31,7 @@ void print_overview(const System& system, const fuzz::Overview& overview);
 // docs/reference/file-formats.md documents the members.
 faults::Json overview_json(const System& system, const fuzz::Overview& overview);
 
+// The exit code of the worst one; 0 if there is none.
+int code_of(const std::vector<fuzz::FindingView>& findings);
+
 }  // namespace commands

@@ -34,6 +34,7 @@ constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only count
 fuzz::Evidence evidence_of(const System& system, const Totals& totals) {
   fuzz::Evidence evidence = runs::evidence_of(system);
   traces::add(evidence.blind_spots, totals.blind_spots);
+  evidence.undecided_runs = totals.undecided_runs;
   if (totals.failed == 0 && totals.runs + totals.aimed_runs > 0) {
     evidence.note_faults(totals.faults);
   }
@@ -152,7 +153,7 @@ class Teller {
     }
     traces::say(out_, "Repeated       {}\nFaults         {}\nFailures       {}\n", totals.repeated,
                 totals.faults, totals.failed);
-    traces::say(out_, "{}", rows_of(evidence_of(options_.system, totals), true));
+    traces::say(out_, "{}", rows_of(evidence_of(options_.system, totals)));
     std::fflush(out_);
   }
 
@@ -253,7 +254,7 @@ void tell_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
     traces::say(out, "{}{}", finding.explanation.empty() ? "" : "\n", finding.explanation);
   }
   print_statuses(out, overview);
-  traces::say(out, "{}Details        {} campaign show {}\n", rows_of(overview.evidence.blind_spots),
+  traces::say(out, "{}Details        {} campaign show {}\n", rows_of(conclusion_of(overview)),
               options.system.name,
               commands::quoted(options.db));
   std::fflush(out);
@@ -293,13 +294,18 @@ int run_fuzz(FuzzOptions& options) {
   const double spent_before_s = traces::processor_spent_s();
   fuzz::Fuzzer fuzzer(options.fuzzer, subject, campaign, around);
   std::string trouble;
+  fuzz::Evidence evidence;
   try {
     campaign.set_evidence(evidence_of(options.system, {}));
-    if (const auto failed = runs::failed_run_of(options.system)) {
+    const auto failed = runs::failed_run_of(options.system);
+    if (failed) {
       fuzzer.add_failed_run(*failed);
     }
-    fuzzer.run();
-    campaign.set_evidence(evidence_of(options.system, fuzzer.totals()));
+    if (failed || !runs::evidence_of(options.system).tests_nothing()) {
+      fuzzer.run();
+    }
+    evidence = campaign.set_evidence(evidence_of(options.system, fuzzer.totals()),
+                                     fuzzer.totals().faults > 0);
   } catch (const faults::InputError& error) {
     trouble = error.what();  // the database failed: the exit code must still show earlier findings
   }
@@ -315,9 +321,12 @@ int run_fuzz(FuzzOptions& options) {
     ids.insert(id);
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
+  evidence.aimed = overview.evidence.aimed;
+  overview.evidence = evidence;  // the database may have that of other projects too
   teller.summary(totals, terminal::monotonic_us() - started_us, spent_s, terminal::interrupted());
   shrink_findings(options, overview);
   review_campaign(options.system, known, before, overview);
+  overview.code = code == kHolds && terminal::interrupted() ? int{kInterrupted} : code;
   tell_findings(options, overview);
   remember_fixes(options.system, known, overview);
   try {
@@ -335,7 +344,7 @@ int run_fuzz(FuzzOptions& options) {
   write_reports(overview, report_context(options.system, overview),
                 {options.junit, options.sarif, options.annotations ? options.out() : nullptr,
                  options.summary});
-  return code == kHolds && terminal::interrupted() ? static_cast<int>(kInterrupted) : code;
+  return conclusion_of(overview).exit_code;
 }
 
 void add_options(CLI::App& fuzz, FuzzArguments& options) {

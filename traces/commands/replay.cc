@@ -218,7 +218,7 @@ int conclude(Replayed replayed, bool verify) {
     replayed.notes.push_back(note_line("Another run", "than the one that was recorded: " + text));
   }
   replayed.report(replayed.notes);
-  const int code = terminal::exit_code(replayed.outcome);
+  const int code = replayed.code.value_or(terminal::exit_code(replayed.outcome));
   if (verify && !same) {
     return kNonDeterminism;
   }

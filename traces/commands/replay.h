@@ -47,10 +47,14 @@ struct Replayed {
   // Prints how it ended, with these lines (note_line()).
   std::function<void(const std::vector<std::string>& notes)> report;
   std::vector<std::string> notes = {};
-  bool stopped = false;       // as the user has asked, before its end
-  std::size_t unmatched = 0;  // choices of the tape that it never came to
-  std::uint64_t faults = 0;   // that have struck, if the system counts them
+  bool stopped = false;          // as the user has asked, before its end
+  std::size_t unmatched = 0;     // choices of the tape that it never came to
+  std::uint64_t faults = 0;      // that have struck, if the system counts them
+  std::optional<int> code = {};  // of its verdict, if more than `outcome` has decided that
 };
+
+// In place of the verdict, for a run that the user has stopped before its end.
+inline constexpr const char* kStoppedRow = "Stopped        as asked, and nothing failed so far\n";
 
 // Replaces control characters, because the text may come from a file.
 std::string note_line(const char* label, const std::string& text);

@@ -56,9 +56,7 @@ class Review {
   void add_holding(fuzz::Examined examined) {
     KnownFinding known{std::move(examined), KnownFinding::Now::holds};
     const std::string file = best_trace(known.examined.finding);
-    if (system_.retries_traces) {
-      retry_known(system_, system_.read(file), terminal::processors(), known);
-    }
+    retry_known(system_, system_.read(file), terminal::processors(), known);
     if (known.now == KnownFinding::Now::fails || known.now == KnownFinding::Now::untried) {
       fuzz::FindingView& finding = known.examined.finding;
       explanations_.erase(file);  // it is that of a run that holds

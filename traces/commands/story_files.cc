@@ -9,6 +9,7 @@
 #include "traces/explain/passing_run.h"
 #include "traces/exports/formats.h"
 #include "traces/exports/shiviz.h"
+#include "traces/runs/rerun.h"
 #include "traces/shrink/driver/experiments.h"
 #include "traces/story/window.h"
 #include "traces/text.h"
@@ -81,6 +82,13 @@ int run_view(const System& system, StoryOptions options) {
   const auto write = [&](Retold& retold, const std::optional<run_diff::Histories>& histories) {
     blame(system, retold, trace, without);
     story::Story& story = retold.story;
+    story.recipe.recorded_failure =
+        runs::is_failure(trace.verdict) ? verdict_text(trace.verdict) : "";
+    fuzz::Evidence evidence = runs::evidence_of(system);
+    traces::add(evidence.blind_spots, retold.blind_spots);
+    if (const std::vector<std::string> why = evidence.conclusion(kHolds).reasons(); !why.empty()) {
+      story.recipe.gap = why.front();
+    }
     if (!story.violations.empty()) {
       compare_with(passing, histories, story, retold.trace.verdict.property);
     }

@@ -31,6 +31,7 @@ struct Clues {
   std::string campaign = {};             // the database whose latest campaign is meant; empty: none
   std::string scenario = {};             // in `campaign`: meant in place of the latest campaign
   bool has_faults = true;                // false: the user wants none in new runs
+  bool is_search = true;                 // false: new runs are only those of one seed
 };
 
 // A system, and its hooks for the commands that need more than System has.

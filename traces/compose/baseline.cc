@@ -46,6 +46,7 @@ bool has_test_commands(const Service& service) { return !service.test_commands.e
 fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
                            const trial::Played& played) {
   fuzz::Evidence evidence{.properties = observed.assertions, .blind_spots = played.blind_spots};
+  traces::add(evidence.blind_spots, observed.of_workload);
   Words& checks = evidence.checked.emplace();
   const auto add = [&](const char* what, const Words& names) {
     if (!names.empty()) {
@@ -62,6 +63,10 @@ fuzz::Evidence evidence_of(const Project& project, const Observed& observed,
   add("without faults, the exit code", names_of(project, may_give_up));
   for (const std::string& name : ending) {
     evidence.properties.insert({name + " must succeed", name + " must end"});
+  }
+  if (!names_of(project, may_give_up).empty()) {
+    checks.emplace_back("that each request after the faults gets a response");
+    evidence.properties.insert(kAllRespond);
   }
   const Words with_health =
       names_of(project, [](const Service& it) { return it.role == Role::server && it.health; });
@@ -218,6 +223,7 @@ Json run_without_faults(const Project& project, const MakeSetup& make_setup,
   const std::optional<std::string> text =
       traces::Apart(rest, runs::hang_limit().seconds() + 1).wait();
   observed->on_failure = [](const std::string&, const std::string&) {};
+  observed->is_first_run = false;
   if (!text) {
     refuse_dead_run(project, "");
   }
@@ -292,7 +298,6 @@ Baseline baseline_with(const Project& project, const MakeSetup& make_setup, TlsL
     spots.insert({.kind = no_test_command, .services = names});
   }
   if (seen.contains("crash_loop")) {
-    spots.insert({.kind = no_start_up});
     const Json& failure = seen.at("crash_loop");
     baseline.set_up_failure = trial::Violation{{}, failure.at(0), failure.at(1), {}};
     baseline.faults_last = kWithoutClients;
@@ -344,6 +349,8 @@ Baseline baseline_with_least_tls(const Project& project, const MakeSetup& make_s
     return baseline;
   }
   const bool has_failed_with_tls = baseline.has_failed();
+  // Then that run has not passed, and says nothing against a failure without TLS.
+  const bool could_not_check_with_tls = !baseline.check_error.empty();
   const bool has_finding_with_tls = baseline.failed_run.has_value();
   const auto start_again = [&](const TlsLinks& links, const std::string& why) {
     print_note(project, why);
@@ -366,7 +373,7 @@ Baseline baseline_with_least_tls(const Project& project, const MakeSetup& make_s
   }
   if (has_finding_with_tls && !baseline.failed_run) {
     start_again({}, "only the run with TLS has failed, so the services start again with it");
-  } else if (!has_failed_with_tls && baseline.has_failed() &&
+  } else if (!has_failed_with_tls && !could_not_check_with_tls && baseline.has_failed() &&
              further_failures(project, make_setup, baseline) == kFurtherSeeds) {
     // A program may log in without TLS, and then refuse to work. A race would spare some seeds, or
     // fail with TLS too.
@@ -417,6 +424,28 @@ std::optional<fuzz::Result> failure_without_faults(const Project& project, trial
     refuse_dead_run(project, "");
   }
   return fuzz::result_from_text(*text);
+}
+
+fuzz::Result run_for_late_effects(const Project& project, trial::Setup setup) {
+  constexpr unsigned kForTheWait_s = 60;  // of CPU time
+  setup.kinds.emplace();
+  setup.calm += project.linger + project.grace;
+  trial::RunProgress progress("a run that waits for late effects");
+  const auto run = [&] {
+    setup.programs.value().noted[kLingerMember] =
+        static_cast<std::uint64_t>(project.linger.count());
+    trial::Play how{.seed = 1, .drops_trace_that_holds = true};
+    progress.watch(how);
+    const trial::Played played = play(setup, how);
+    progress.clear();
+    return fuzz::to_text(result_of(trial::described(played), false));
+  };
+  const std::optional<fuzz::Result> result = fuzz::result_from_text(
+      traces::Apart(run, runs::hang_limit().seconds() + kForTheWait_s).wait().value_or(""));
+  if (!result) {
+    refuse_dead_run(project, "it was waiting for late effects, for which `linger` sets the time");
+  }
+  return *result;
 }
 
 void print_note(const Project& project, const std::string& text) {

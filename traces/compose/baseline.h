@@ -49,6 +49,9 @@ trial::Setup with_times_of(const Baseline& baseline, trial::Setup setup);
 std::optional<fuzz::Result> failure_without_faults(const Project& project, trial::Setup setup,
                                                    std::uint64_t seed);
 
+// Seed 1 without faults, which goes on for Project::linger after its clients have ended.
+fuzz::Result run_for_late_effects(const Project& project, trial::Setup setup);
+
 // On standard error, without secrets.
 void print_note(const Project& project, const std::string& text);
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <set>
 
+#include "traces/compose/checks/client_requests.h"
 #include "traces/compose/repeater.h"
 #include "traces/compose/replica.h"
 #include "traces/trial/run.h"
@@ -17,6 +18,8 @@ class ClientRetries {
   struct Circumstances {
     std::uint64_t seed = 1;
     bool is_serial_run = false;  // whose requests fail as those of another run did
+    const ClientRequests* requests = nullptr;
+    std::optional<simnet::Time> calm_since = {};  // the end of the faults
   };
 
   // Ownership: all that is referred to outlives it, and it outlives the guests.
@@ -28,11 +31,18 @@ class ClientRetries {
   void connect(const Replica& replica, guests::Program& program);
   // Whether it is no finding if this replica fails now.
   bool is_excused(const Replica& replica) const;
-  // The same, and it starts again.
-  bool restarts(const Replica& replica) const;
+  // For one that has just failed. Null: it does not start again.
+  std::optional<simnet::Duration> pause_before_restart(Replica& replica) const;
+  // Whether it is no finding if it still runs long after the faults.
+  bool may_be_stopped(const Replica& replica) const;
+  ClientExperience experience_of(const Replica& replica) const;
 
  private:
   bool may_have_met_a_fault() const;
+  bool is_recovery_overdue() const;
+  bool may_run_again() const;
+  bool awaits_recovery(const Replica& replica, simnet::HostId peer,
+                       const Repeater::Failure& failure);
   bool may_repeat(const Replica& replica, const calls::Request& request) const;
   bool awaits_start(const Replica& replica, simnet::HostId peer,
                     const Repeater::Failure& failure) const;

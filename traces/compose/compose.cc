@@ -14,6 +14,7 @@
 #include "traces/story/json.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
+#include "traces/trial/bank.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/fault_plan.h"
 #include "traces/writer.h"
@@ -119,7 +120,9 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
       .name = project->name,
       .about = "The services of " + traces::legible(project->file),
       .begin = begin,
-      .calm = project->grace,
+      .calm = project->grace + (project->has_row_checks()
+                                    ? std::chrono::ceil<std::chrono::seconds>(project->rest)
+                                    : std::chrono::seconds()),
       .kinds = project->faults,
       .may_fork = terminal::snapshot_memory_bytes() > 0 && traces::can_snapshot_guests(),
       .programs = trial::Programs{.member = kScenarioMember,
@@ -129,8 +132,7 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
                                   .may_prolong_faults = !project->duration}};
   const bool has_bank =
       std::ranges::any_of(project->services, &Service::is_bank) && !project->runs_as_first_format;
-  setup.programs->follows_calls =
-      has_bank || project->has_row_checks() || !project->has_only_own_retries();
+  setup.programs->follows_calls = !project->runs_as_first_format;
   if (constexpr std::size_t kMemo_bytes = 256 << 20; has_bank || !project->tables.empty()) {
     setup.programs->memo = std::make_shared<traces::SharedMemo>(kMemo_bytes);
   }
@@ -157,6 +159,7 @@ std::shared_ptr<ComposeSystem> system_of(const Project& project, const ScenePlan
         value ? assignment(name, *value, project.secret_variables.contains(name)) : "";
   }
   system->command += test_command(called_as, project.file, project.more_files);
+  system->evidence.accepted = project.accepted_gaps;
   system->regressions = std::filesystem::path(project.file).replace_filename(kRegressionsFolder);
   system->place_of = std::bind_front(place_of_finding, project);
   return system;
@@ -254,13 +257,40 @@ traces::BlindSpots check_named_faults(const Project& project, trial::Setup setup
   }
   traces::BlindSpots spots;
   for (const faults::Kind kind : idle_kinds(setup)) {
-    print_note(project,
-               fmt::format("{} never strikes, because it has no target among these services",
-                           to_string(kind)));
     spots.insert({.kind = traces::BlindSpot::Kind::impossible_kind,
                   .subject = std::string(to_string(kind))});
   }
   return spots;
+}
+
+// Without a check of the state, a longer run would have nothing more to show. `tables` is none,
+// because the serial runs have the same jobs.
+void look_for_late_effects(const Project& project, const trial::Setup& setup,
+                           ComposeSystem& system) {
+  using enum traces::BlindSpot::Kind;
+  traces::BlindSpots& spots = system.evidence.blind_spots;
+  const bool checks_state = !project.checks.empty() ||
+                            std::ranges::count(project.services, Role::final, &Service::role) > 0;
+  if (!checks_state && !project.tables.empty()) {
+    spots.insert({.kind = late_effects,
+                  .subject = fmt::format("{} s", project.rest / std::chrono::seconds(1))});
+  }
+  const bool may_fail = checks_state ||
+                        system.evidence.properties.contains(trial::kNobodyPaysTwice) ||
+                        !setup.sometimes.empty();
+  if (!may_fail || project.linger == std::chrono::seconds()) {
+    return;
+  }
+  const fuzz::Result result = run_for_late_effects(project, setup);
+  if (result.outcome != traces::Outcome::holds) {
+    system.failed_run = result;
+    return;
+  }
+  traces::add(spots, result.blind_spots);
+  if (!has_kind(spots, late_effects)) {
+    system.checks.value().push_back(
+        fmt::format("late effects for {} s after the clients", project.linger.count()));
+  }
 }
 
 }  // namespace
@@ -285,7 +315,12 @@ std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
   system->aim_at(targets_of(*project, setup.faults_from, baseline.start_up_calls));
   system->checks = baseline.evidence.checked;
   system->evidence = baseline.evidence;
+  system->evidence.accepted = project->accepted_gaps;
   traces::add(system->evidence.blind_spots, idle);
+  for (const std::string& key : project->unsimulated_keys) {
+    system->evidence.blind_spots.insert(
+        {.kind = traces::BlindSpot::Kind::unsimulated_key, .subject = key});
+  }
   if (baseline.set_up_failure) {
     system->set_up_failure = as_failure(*baseline.set_up_failure);
   }
@@ -294,6 +329,10 @@ std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
   if (!system->failed_run && !baseline.final_failure.empty()) {
     system->evidence.blind_spots.insert(
         {.kind = traces::BlindSpot::Kind::other_timing, .subject = baseline.final_failure});
+  }
+  if (call.is_search && !system->failed_run && !system->set_up_failure &&
+      !system->evidence.tests_nothing()) {
+    look_for_late_effects(*project, setup, *system);
   }
   return system;
 }

@@ -17,6 +17,7 @@ struct Call {
   // Of a trace or a campaign, whose variables count where the environment has none. Null: none.
   faults::Json scenario = {};
   bool has_faults = true;  // false: the user wants none
+  bool is_search = true;   // false: only one seed is shown, so no run looks for late effects
   // Laid over `file`. Null: those that the scenario has noted, or else none.
   std::optional<std::vector<std::string>> more_files = {};
 };

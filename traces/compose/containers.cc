@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/compose/files.h"
+#include "traces/compose/project/secrets.h"
 #include "traces/runs/processes/hang_limit.h"
 #include "traces/terminal/this_program.h"
 #include "traces/trial/bank.h"
@@ -79,7 +81,7 @@ guests::Program Containers::program_of(Replica& replica,
   };
   Words options = service.program.arguments;
   if (project_.runs_as_first_format) {
-    options.emplace_back("--brief-answers");
+    options.insert(options.end(), {"--brief-answers", "--instalments"});
   }
   guests::Program program =
       service.is_bank ? trial::bank_program(run_, *replica.host, terminal::this_program(), options)
@@ -110,12 +112,16 @@ guests::Program Containers::program_of(Replica& replica,
   return program;
 }
 
-void Containers::connect(const Replica& replica, guests::Program& program) {
+void Containers::connect(Replica& replica, guests::Program& program) {
   Words environment{"HOSTNAME=" +
                     (program.hostname.empty() ? replica.host->name() : program.hostname)};
   std::ranges::copy(program.environment.value_or(Words()), std::back_inserter(environment));
   program.environment = std::move(environment);
-  program.on_real_file = [this](const std::string& path) { opened_.insert(path); };
+  program.on_real_file = [this](const std::string& path) {
+    if (opened_.insert(path).second && is_mounted(project_, path)) {
+      hide_secrets_of_file(path, project_.secret_names, run_.redactor());
+    }
+  };
   program.before_lock = std::bind_front(&trial::Run::tries_lock, &run_);
   watchers_.reports.connect(replica.service, program);
   if (project_.runs_as_first_format) {
@@ -130,11 +136,14 @@ void Containers::connect(const Replica& replica, guests::Program& program) {
   database_tls_.connect(program);
   watchers_.quiet.connect(program);
   if (watchers_.observed != nullptr) {
-    program.on_unknown_host = [this](const std::string& name) {
+    program.on_unknown_host = [this, &replica](const std::string& name) {
       constexpr std::size_t kMostNames = 20;
-      if (name.find('.') != std::string::npos && !name.ends_with(".arpa") &&
-          watchers_.observed->outside_names.size() < kMostNames) {
-        watchers_.observed->outside_names.insert(run_.cleaned(name));
+      if (name.find('.') == std::string::npos || name.ends_with(".arpa")) {
+        return;
+      }
+      replica.unknown_host = run_.cleaned(name);
+      if (watchers_.observed->outside_names.size() < kMostNames) {
+        watchers_.observed->outside_names.insert(replica.unknown_host);
       }
     };
   }

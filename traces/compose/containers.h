@@ -51,7 +51,7 @@ class Containers {
   void set_addresses();
   void set_names();
   void forward_published_ports(guests::Program& program) const;
-  void connect(const Replica& replica, guests::Program& program);
+  void connect(Replica& replica, guests::Program& program);
 
   trial::Run& run_;
   const Project& project_;

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "simnet/digest.h"
+#include "traces/compose/project/secrets.h"
 #include "traces/writer.h"
 
 namespace compose {
@@ -29,17 +30,14 @@ std::string hash_without_secrets(const Project& project, const fs::path& path) {
     std::error_code ignored;
     return fs::equivalent(file, path, ignored);
   };
-  return is_it(project.file) || std::ranges::any_of(project.files, is_it)
-             ? hash_of_file(path, project.redactor)
-             : hash_of_file(path);
-}
-
-bool is_mounted(const Project& project, const std::string& path) {
-  return std::ranges::any_of(project.services, [&](const Service& service) {
-    return std::ranges::any_of(service.program.mounts, [&](const auto& mount) {
-      return !mount.second.empty() && (path + "/").starts_with(mount.second + "/");
-    });
-  });
+  if (is_it(project.file) || std::ranges::any_of(project.files, is_it)) {
+    return hash_of_file(path, project.redactor);
+  }
+  traces::Redactor of_file;
+  if (is_mounted(project, path)) {
+    hide_secrets_of_file(path, project.secret_names, of_file);
+  }
+  return hash_of_file(path, of_file);
 }
 
 // Its digest stands for all of its files.
@@ -56,6 +54,14 @@ bool is_program(const std::string& path) {
 }
 
 }  // namespace
+
+bool is_mounted(const Project& project, const std::string& path) {
+  return std::ranges::any_of(project.services, [&](const Service& service) {
+    return std::ranges::any_of(service.program.mounts, [&](const auto& mount) {
+      return !mount.second.empty() && (path + "/").starts_with(mount.second + "/");
+    });
+  });
+}
 
 faults::Json hashes_of(const Project& project, const std::set<std::string>& opened) {
   const fs::path main = fs::weakly_canonical(project.file);

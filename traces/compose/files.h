@@ -6,6 +6,9 @@
 
 namespace compose {
 
+// Whether a service sees this real file through one of its mounts.
+bool is_mounted(const Project& project, const std::string& path);
+
 // The hashes of the project's own files, and of those among `opened` that are mounted or programs.
 // A path below the folder of the Compose file counts from there.
 faults::Json hashes_of(const Project& project, const std::set<std::string>& opened);

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "traces/blind_spot.h"
 #include "traces/compose/database_tls.h"
 #include "traces/trial/run.h"
 
@@ -17,10 +18,12 @@ using StartUpCalls = std::map<std::string, std::uint64_t>;
 
 // What a run without faults tells about all others.
 struct Observed {
+  bool is_first_run = true;  // later runs go on from its start-up, and so see this object too
   std::optional<simnet::Time> setup = {}, first_client = {}, last_client = {};
   std::string cannot_start = {};  // an error of the file
   std::string check_error = {};   // the same, of its checks or tables
   std::optional<trial::Violation> crash_loop = {};
+  traces::BlindSpots of_workload = {};
   Words failed_servers = {};  // that are not started again
   std::set<std::string> assertions = {};
   bool has_seen_a_charge = false;

@@ -9,6 +9,11 @@
 
 namespace compose {
 
+// Properties of each project.
+inline constexpr const char* kAllStart = "every service starts";
+inline constexpr const char* kAllRecover = "every server recovers";
+inline constexpr const char* kAllRespond = "every request gets a response";
+
 struct Failure {
   std::string what;       // in words
   std::string signature;  // equal for failures that are one finding
@@ -25,12 +30,14 @@ struct Replica {
   std::optional<Failure> failure = {};  // its latest end with another code than 0
   simnet::Time failed_at = {};
   bool has_given_up = false;  // as a client may after a fault, so nobody waits for it any more
+  bool is_run_again = false;  // for a client that does not retry (client_retries.h)
   // Of the present start of its machine.
   std::weak_ptr<std::shared_ptr<guests::Started>> guest = {};
   LastLines lines = {};
   simnet::Time started = {};
   std::uint64_t disk_changes_before = 0;
   bool has_used_network = false;
+  std::string unknown_host = {};  // the latest outside name that it has asked for
   bool is_asked_to_end = false;
   bool is_healthy = false;
   bool is_checked = false;

@@ -9,6 +9,7 @@
 #include "traces/compose/project/caches.h"
 #include "traces/compose/side_process.h"
 #include "traces/compose/unseen.h"
+#include "traces/compose/workload.h"
 #include "traces/rows/subject.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -96,14 +97,18 @@ void Scene::add(const Service& service) {
 }
 
 void Scene::attach(const trial::Facilities& facilities) {
-  checks_.emplace(run_, project_, containers_.bank_watch().records(), facilities);
+  checks_.emplace(run_, project_, containers_.bank_watch().records(), facilities, is_first_run());
+  calls_ = &facilities.watch.live().calls();
 }
 
 ClientRetries::Circumstances Scene::circumstances() const {
   if (!checks_) {
     return {};
   }
-  return {.seed = checks_->seed(), .is_serial_run = checks_->is_serial_run()};
+  return {.seed = checks_->seed(),
+          .is_serial_run = checks_->is_serial_run(),
+          .requests = &checks_->requests(),
+          .calm_since = calm_since_};
 }
 
 void Scene::between_events() {
@@ -113,7 +118,11 @@ void Scene::between_events() {
 }
 
 void Scene::on_settled(simnet::Time since, std::function<void()> then) {
-  if (checks_) {
+  // A client with a time limit has left, and its request may still hang.
+  if (unanswered_request() != nullptr && run_.world().now() < *calm_since_ + (project_.grace / 2)) {
+    run_.world().at(run_.world().now() + std::chrono::seconds(1),
+                    [this, since, then = std::move(then)] { on_settled(since, then); });
+  } else if (checks_) {
     checks_->judge_rows(since, std::move(then));
   } else {
     then();
@@ -164,18 +173,59 @@ void Scene::seed_begins() {
 
 void Scene::calm_begins() {
   order_.calm_begins();
-  if (!project_.has_only_own_retries()) {
-    run_.world().at(run_.world().now() + (project_.grace / 2), [this] { stop_excused_clients(); });
+  calm_since_ = run_.world().now();
+  run_.world().at(*calm_since_ + (project_.grace / 2), [this] {
+    judge_responses();
+    stop_excused_clients();
+  });
+}
+
+// A client that must succeed and still waits is a failure of its own. The requests of a serial run
+// are delayed on purpose.
+const calls::Call* Scene::unanswered_request() const {
+  if (!checks_ || checks_->is_serial_run() || !calm_since_) {
+    return nullptr;
+  }
+  for (const Replica& replica : replicas_) {
+    const Service& service = replica.service;
+    if (service.role == Role::client && (service.retries != Retries::own || replica.code)) {
+      if (const calls::Call* const call =
+              checks_->requests().unanswered(replica.host->id(), *calm_since_)) {
+        return call;
+      }
+    }
+  }
+  return nullptr;
+}
+
+void Scene::judge_responses() {
+  constexpr std::chrono::seconds kShortestWait{30};
+  const calls::Call* const call = unanswered_request();
+  if (call == nullptr) {
+    return;
+  }
+  const auto waited = std::chrono::floor<std::chrono::seconds>(
+      run_.world().now().time_since_epoch() -
+      std::chrono::microseconds(call->request_transfer.sent_us));
+  if (waited >= std::max(kShortestWait, project_.grace / 4)) {
+    const std::string operation = run_.cleaned(call->request.operation);
+    report(kAllRespond,
+           {.what = fmt::format(
+                "{} sent {} to {} after the faults had ended, and has had no response for {} s",
+                run_.world().host(call->caller).name(), operation,
+                run_.world().host(call->callee).name(), waited.count()),
+            .signature = operation});
   }
 }
 
 // A client without a time limit waits for ever for a server that has lost power.
 void Scene::stop_excused_clients() {
   for (Replica& replica : replicas_) {
-    if (replica.starts == 0 || replica.code || !retries_.is_excused(replica)) {
+    if (replica.starts == 0 || replica.code || !retries_.may_be_stopped(replica)) {
       continue;
     }
-    stopped_clients_.insert(replica.service.name);
+    blind_spots_.insert(
+        {.kind = traces::BlindSpot::Kind::stopped_client, .services = {replica.service.name}});
     const auto stop = [this, &replica] {
       run_.tell(*replica.host, "is stopped, because it still runs long after the faults");
       replica.is_asked_to_end = true;
@@ -217,6 +267,7 @@ void Scene::start(Replica& replica) {
   replica.lines = {};
   replica.started = run_.world().now();
   replica.has_used_network = false;
+  replica.unknown_host.clear();
   if (replica.starts++ == 0 && replica.service.role == Role::client && observed_ != nullptr &&
       !observed_->first_client) {
     observe_first_client();
@@ -275,8 +326,13 @@ void Scene::on_exit(Replica& replica, int code) {
   composer_.replica_stops(replica);
   replica.runs_hooks = false;
   const Service& service = replica.service;
-  const bool restarts = service.role == Role::server ? restarts_after(code, replica)
-                                                     : code != 0 && retries_.restarts(replica);
+  const std::optional<simnet::Duration> pause =
+      code != 0 && !replica.is_asked_to_end ? retries_.pause_before_restart(replica) : std::nullopt;
+  const bool restarts =
+      service.role == Role::server ? restarts_after(code, replica) : pause.has_value();
+  if (pause) {
+    replica.host->set_restart_delay(*pause);
+  }
   if (!replica.is_asked_to_end && code != 0) {
     note_failure(replica, code, restarts);
   } else {
@@ -342,8 +398,12 @@ void Scene::on_ended(Replica& replica, int code) {
     const Failure& failure = *replica.failure;
     if (retries_.is_excused(replica)) {
       replica.has_given_up = true;
-      run_.tell(*replica.host, "gives up, which is no failure after a fault");
+      run_.tell(*replica.host, "gives up, which is no failure: the checks decide");
+      if (service.has_default_retries && !has_check_besides_clients()) {
+        blind_spots_.insert({.kind = traces::BlindSpot::Kind::no_check});
+      }
     } else if (service.role != Role::server || service.is_bank) {
+      note_error_of_client(replica);
       report(service.name + " must succeed", with_causes(failure, run_, replicas_));
     } else if (service.health) {
       const std::string what = exit_of(replica, code).what + ", and does not restart";
@@ -351,6 +411,38 @@ void Scene::on_ended(Replica& replica, int code) {
     }
   }
   order_.update_soon();
+}
+
+bool Scene::checks_itself() const {
+  return !reports_.assertions.empty() || composer_.has_begun() || project_.history;
+}
+
+bool Scene::has_check_besides_clients() const {
+  return project_.has_row_checks() || checks_itself() ||
+         containers_.bank_watch().has_seen_a_charge() ||
+         std::ranges::count(project_.services, Role::final, &Service::role) > 0;
+}
+
+// Neither case says anything about the servers.
+void Scene::note_error_of_client(const Replica& replica) {
+  const Service& service = replica.service;
+  if (!is_first_run() || service.role != Role::client || !run_.violations().empty()) {
+    return;
+  }
+  const ClientExperience met = retries_.experience_of(replica);
+  const std::string start = fmt::format("{}: {} fails without faults", service.place, service.name);
+  if (!replica.unknown_host.empty() && !met.has_got_a_response) {
+    observed_->cannot_start = fmt::format(
+        "{}, after it asked for {}. The simulation is offline: give the service a local copy of "
+        "what it loads, or give that name to a service as an alias",
+        start, replica.unknown_host);
+  } else if (service.has_default_retries && !met.declined.empty() && !met.has_got_an_error) {
+    observed_->cannot_start = fmt::format(
+        "{}, after the response {}. If that refusal is correct, write `retries: requests` under "
+        "x-drawproof, and the checks decide. If the client's own verdict counts, write `retries: "
+        "own`",
+        start, run_.cleaned(met.declined));
+  }
 }
 
 void Scene::report(const std::string& property, Failure failure) {
@@ -368,10 +460,26 @@ void Scene::end() {
   judge_services();
   if (checks_) {
     checks_->end();
+    judge_stopped_servers();
+  }
+  if (is_first_run() && checks_) {
+    observed_->of_workload =
+        blind_spots_of({.project = project_,
+                        .replicas = replicas_,
+                        .calls = *calls_,
+                        .from = observed_->first_client.value_or(simnet::Time()),
+                        .changes = checks_->changes(),
+                        .has_charges = containers_.bank_watch().has_seen_a_charge(),
+                        .checks_itself = checks_itself()},
+                       run_);
+    if (observed_->cannot_start.empty()) {
+      observed_->cannot_start = call_across_networks(replicas_, *calls_);
+    }
   }
   // A client that has failed may be why the checks find no database, so its failure is shown.
-  const bool has_failed_earlier =
-      !run_.violations().empty() && run_.violations().front().property != kChecksCanRun;
+  const bool has_failed_earlier = !run_.violations().empty() &&
+                                  run_.violations().front().property != kChecksCanRun &&
+                                  run_.violations().front().property != kDatabaseSurvives;
   if (checks_ && observed_ != nullptr && !(has_failed_earlier && checks_->lacks_database())) {
     observed_->check_error = checks_->error();
     if (checks_->lacks_database()) {
@@ -423,6 +531,20 @@ void Scene::judge_services() {
   }
 }
 
+// A server that nobody calls may be a job, and is free to end.
+void Scene::judge_stopped_servers() {
+  for (const Replica& replica : replicas_) {
+    const auto was_served = [&](const calls::Call& call) {
+      return call.callee == replica.host->id() && call.caller != call.callee && call.answer;
+    };
+    if (replica.service.role == Role::server && replica.code.value_or(0) != 0 && replica.failure &&
+        run_.violations().empty() && std::ranges::any_of(*calls_, was_served)) {
+      report(kAllRecover, {.what = replica.failure->what + ", and does not restart",
+                           .signature = replica.failure->signature});
+    }
+  }
+}
+
 faults::Json Scene::files() const { return hashes_of(project_, containers_.opened_files()); }
 
 faults::Json Scene::notes() const {
@@ -438,6 +560,9 @@ faults::Json Scene::notes() const {
   if (checks_ && !checks_->subject().is_null()) {
     notes[rows::kSubjectMember] = checks_->subject();
   }
+  if (checks_ && checks_->linger() > std::chrono::seconds()) {
+    notes[kLingerMember] = static_cast<std::uint64_t>(checks_->linger().count());
+  }
   return notes;
 }
 
@@ -452,16 +577,7 @@ traces::BlindSpots Scene::review(const std::vector<calls::Call>& calls) {
   traces::BlindSpots spots = containers_.bank_watch().blind_spots();
   traces::add(spots, undecoded_connections(replicas_, calls, start_up_ended_));
   traces::add(spots, spared_files(replicas_, run_));
-  for (const std::string& service : stopped_clients_) {
-    spots.insert({.kind = traces::BlindSpot::Kind::stopped_client, .services = {service}});
-  }
-  // Runs with faults go on from the first run's start-up, and so have `observed_` too.
-  if (observed_ != nullptr && observed_->first_client && run_.is_before_faults()) {
-    traces::add(spots, idle_clients(replicas_, calls));
-    if (observed_->assertions.empty()) {
-      traces::add(spots, unjudged_clients(project_, calls, *observed_->first_client, run_));
-    }
-  }
+  traces::add(spots, blind_spots_);
   if (checks_) {
     traces::add(spots, checks_->blind_spots());
   }

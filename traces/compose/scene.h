@@ -13,10 +13,6 @@
 
 namespace compose {
 
-// Properties of each project.
-inline constexpr const char* kAllStart = "every service starts";
-inline constexpr const char* kAllRecover = "every server recovers";
-
 class Scene final : public trial::ProgramScene {
  public:
   // `observed`: of this run; may be null. Ownership: all outlive it.
@@ -35,10 +31,17 @@ class Scene final : public trial::ProgramScene {
 
  private:
   void add(const Service& service);
+  bool is_first_run() const { return observed_ != nullptr && observed_->is_first_run; }
   ClientRetries::Circumstances circumstances() const;
+  const calls::Call* unanswered_request() const;
+  void judge_responses();
   void stop_excused_clients();
   void on_settled(simnet::Time since, std::function<void()> then);
   void judge_services();
+  void judge_stopped_servers();
+  bool checks_itself() const;  // by assertions, test commands or a history
+  bool has_check_besides_clients() const;
+  void note_error_of_client(const Replica& replica);
   void boot(Replica& replica);
   void start(Replica& replica);
   void observe_first_client();
@@ -65,7 +68,9 @@ class Scene final : public trial::ProgramScene {
   StartOrder order_;
   std::optional<Checks> checks_;  // null: nothing needs them
   simnet::Time start_up_ended_{};
-  std::set<std::string> stopped_clients_;  // services
+  std::optional<simnet::Time> calm_since_;
+  traces::BlindSpots blind_spots_;                   // about the clients
+  const std::vector<calls::Call>* calls_ = nullptr;  // with `checks_`
   bool has_started_a_client_ = false;
 };
 

@@ -61,7 +61,7 @@ commands::FaultSpace ComposeSystem::fault_space(std::uint64_t seed) const {
   commands::FaultSpace space = SetupSystem::fault_space(seed);
   space.scope.real = {"The programs of all services."};
   space.scope.left_out = {"faults that a machine does not take",
-                          "other orders of concurrent requests (--only orders)"};
+                          "other orders of concurrent requests under these faults"};
   leave_out_missing_kinds(setup(), "x-drawproof", space.scope);
   return space;
 }

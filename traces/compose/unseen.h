@@ -16,12 +16,4 @@ traces::BlindSpots undecoded_connections(const Replicas& replicas,
 
 traces::BlindSpots spared_files(const Replicas& replicas, const trial::Run& run);
 
-// These two are about clients that may fail under faults, in a run without any.
-// Those that have changed nothing.
-traces::BlindSpots idle_clients(const Replicas& replicas, const std::vector<calls::Call>& calls);
-// All of them, if no check looks at what they have done. The subjects are the tables that were
-// written since `from`.
-traces::BlindSpots unjudged_clients(const Project& project, const std::vector<calls::Call>& calls,
-                                    simnet::Time from, const trial::Run& run);
-
 }  // namespace compose

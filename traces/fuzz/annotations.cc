@@ -15,8 +15,12 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
     return traces::escaped(escaped(text), {{':', "%3A"}, {',', "%2C"}});
   };
   std::string lines;
+  const traces::Conclusion conclusion = conclusion_of(overview);
+  for (const std::string& reason : conclusion.reasons()) {
+    lines += "::error title=" + property(conclusion.headline()) + "::" + escaped(reason) + "\n";
+  }
   for (const std::string& warning : warnings_of(overview, context)) {
-    lines += "::warning title=drawproof::" + escaped(warning) + "\n";
+    lines += "::notice title=drawproof::" + escaped(warning) + "\n";
   }
   for (const FindingView& finding : overview.findings) {
     const std::string title = rule_of(finding) + " in " + finding.smallest.scenario +

@@ -180,11 +180,12 @@ std::string Campaign::seen_in_aimed_run(const Task& task) {
   return rows.next() ? rows.text(0) : std::string();
 }
 
-void Campaign::set_evidence(const Evidence& evidence) {
+Evidence Campaign::set_evidence(const Evidence& evidence, bool has_faults) {
   begin();
-  note_evidence(database_, {.build = build_, .scenario = scenarios_.front(), .shard = search_.shard},
-                evidence);
+  const EvidenceKey key{.build = build_, .scenario = scenarios_.front(), .shard = search_.shard};
+  Evidence noted = note_evidence(database_, key, evidence, has_faults);
   commit();
+  return noted;
 }
 
 std::set<std::int64_t> Campaign::findings() {

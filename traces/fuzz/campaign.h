@@ -91,8 +91,8 @@ class Campaign {
   // Empty: the run is not recorded.
   std::string seen_in_aimed_run(const Task& task);
 
-  // Commits it.
-  void set_evidence(const Evidence& evidence);
+  // As note_evidence(), and commits it.
+  Evidence set_evidence(const Evidence& evidence, bool has_faults = false);
 
   // The ids of all findings in the database.
   std::set<std::int64_t> findings();

@@ -1,8 +1,10 @@
 #include "traces/fuzz/campaign_view.h"
 
 #include <algorithm>
+#include <array>
 #include <list>
 
+#include "system/input/exit_code.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/quota_names.h"
@@ -207,6 +209,50 @@ std::shared_ptr<const aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
 }
 
 }  // namespace
+
+traces::Conclusion conclusion_of(const Overview& overview) {
+  const bool lacks_code = overview.code == input::kHolds && !overview.findings.empty();
+  Evidence evidence = overview.evidence;
+  const auto has_runs = [](const auto& it) { return it.second.runs > 0; };
+  if (std::ranges::none_of(overview.scenarios, has_runs) && !evidence.tests_nothing()) {
+    evidence.blind_spots.insert({.kind = traces::BlindSpot::Kind::other, .subject = "the campaign has no run"});
+  }
+  return evidence.conclusion(lacks_code ? input::kSafetyViolated : overview.code);
+}
+
+faults::Json json_of_evidence(const Overview& overview) {
+  faults::Json json = json_of(overview.evidence, violated_in(overview), conclusion_of(overview));
+  if (json.contains("checks")) {
+    const std::map<std::string, CheckStatus> statuses = statuses_of_checks(overview);
+    for (faults::Json& check : json.at("checks")) {
+      const auto status = statuses.find(check.at("name"));
+      if (status != statuses.end() && status->second == CheckStatus::not_reproduced) {
+        check["status"] = "not_reproduced";
+      }
+    }
+  }
+  return json;
+}
+
+std::map<std::string, CheckStatus> statuses_of_checks(const Overview& overview) {
+  const bool is_decided = conclusion_of(overview).is_decided();
+  const std::set<std::string> violated = violated_in(overview);
+  std::map<std::string, CheckStatus> statuses;
+  for (const std::string& check : overview.evidence.properties) {
+    const auto is_of_check = [&](const FindingView& it) { return it.cause.property == check; };
+    statuses[check] = violated.contains(check) ? CheckStatus::failed
+                      : std::ranges::any_of(overview.not_reproduced, is_of_check)
+                          ? CheckStatus::not_reproduced
+                      : is_decided ? CheckStatus::passed
+                                   : CheckStatus::inconclusive;
+  }
+  return statuses;
+}
+
+const char* title_of(CheckStatus status) {
+  constexpr std::array kTitles{"Passed", "Failed", "Not reproduced", "Inconclusive"};
+  return kTitles.at(static_cast<std::size_t>(status));
+}
 
 std::set<std::string> violated_in(const Overview& overview) {
   std::set<std::string> properties;

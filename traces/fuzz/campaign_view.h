@@ -123,7 +123,17 @@ struct Overview {
   // As `fixed`, but their faults no longer strike, so it says nothing that their traces hold.
   std::vector<FindingView> not_reproduced = {};
   Evidence evidence = {};
+  int code = 0;  // the exit code of its runs alone, set by whoever reports them
 };
+
+traces::Conclusion conclusion_of(const Overview& overview);
+// The members of a report that json_of() gives for its evidence, with the statuses below.
+faults::Json json_of_evidence(const Overview& overview);
+
+enum class CheckStatus : std::uint8_t { passed, failed, not_reproduced, inconclusive };
+// By the name of each check of the evidence.
+std::map<std::string, CheckStatus> statuses_of_checks(const Overview& overview);
+const char* title_of(CheckStatus status);
 
 // All findings, the fixed ones too, in the order of Status.
 std::vector<const FindingView*> by_status(const Overview& overview);

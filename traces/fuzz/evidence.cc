@@ -1,12 +1,34 @@
 #include "traces/fuzz/evidence.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "traces/plain_text.h"
 #include "traces/search/aimed/coverage.h"
 #include "traces/text.h"
 
 namespace fuzz {
+
+traces::Conclusion Evidence::conclusion(int code) const {
+  using enum traces::BlindSpot::Kind;
+  traces::BlindSpots spots = blind_spots;
+  if (undecided_runs > 0) {
+    spots.erase({.kind = undecided_rows});
+    spots.insert(
+        {.kind = undecided_rows,
+         .subject = fmt::format("{} run{}", undecided_runs, undecided_runs == 1 ? "" : "s")});
+  }
+  if (const std::string left = aimed ? words_of_untried(*aimed) : ""; !left.empty()) {
+    spots.insert({.kind = untried_faults, .subject = left});
+  }
+  return traces::decide(code, spots, accepted);
+}
+
+bool Evidence::tests_nothing() const {
+  const traces::BlindSpots gaps = conclusion(0).gaps;
+  return has_kind(gaps, traces::BlindSpot::Kind::no_check) ||
+         has_kind(gaps, traces::BlindSpot::Kind::no_write);
+}
 
 void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks,
                           const std::vector<std::string>& warnings) {
@@ -31,8 +53,8 @@ void Evidence::note_faults(std::uint64_t faults) {
   }
 }
 
-std::string rows_of(const Evidence& evidence, bool names_aims_left) {
-  std::string rows = evidence.aimed ? rows_of(*evidence.aimed, names_aims_left) : "";
+std::string rows_of(const Evidence& evidence) {
+  std::string rows = evidence.aimed ? rows_of(*evidence.aimed) : "";
   if (evidence.checked) {
     std::vector<std::string> all = *evidence.checked;
     std::ranges::transform(all, all.begin(), traces::plain_text);
@@ -57,11 +79,37 @@ faults::Json json_of(const Evidence& evidence, const std::set<std::string>& viol
   if (evidence.aimed) {
     json["aimed"] = json_of(*evidence.aimed);
   }
+  if (evidence.accepted) {
+    json["accept"] = traces::json_list(*evidence.accepted, [](traces::BlindSpot::Kind kind) {
+      return faults::Json(to_string(kind));
+    });
+  }
+  if (evidence.undecided_runs > 0) {
+    json["undecided_runs"] = evidence.undecided_runs;
+  }
+  return json;
+}
+
+faults::Json json_of(const Evidence& evidence, const std::set<std::string>& violated,
+                     const traces::Conclusion& conclusion) {
+  faults::Json json = json_of(evidence, violated);
+  json["conclusion"] = json_of(conclusion);
+  if (json.contains("checks") && !conclusion.is_decided()) {
+    for (faults::Json& check : json.at("checks")) {
+      check["status"] = "inconclusive";
+    }
+  }
   return json;
 }
 
 Evidence evidence_from(const faults::Json& json) {
-  Evidence evidence{.blind_spots = traces::blind_spots_from(json.at("blind_spots"))};
+  Evidence evidence{.blind_spots = traces::blind_spots_from(json.at("blind_spots")),
+                    .undecided_runs = json.value("undecided_runs", std::uint64_t{0})};
+  if (json.contains("accept")) {
+    const auto names = json.at("accept").get<std::set<std::string>>();
+    std::erase_if(evidence.accepted.emplace(traces::acceptable_gaps()),
+                  [&](auto kind) { return !names.contains(std::string(to_string(kind))); });
+  }
   if (json.contains("checked")) {
     evidence.checked = json.at("checked").get<std::vector<std::string>>();
     for (const faults::Json& check : json.at("checks")) {
@@ -85,7 +133,23 @@ void add(Evidence& to, const Evidence& more) {
     }
   }
   to.properties.insert(more.properties.begin(), more.properties.end());
+  // What one project accepts stays a gap if another one has it too.
+  traces::GapKinds open;
+  for (const Evidence* const part : {&std::as_const(to), &more}) {
+    const traces::Conclusion conclusion = part->conclusion(0);
+    for (const traces::BlindSpot& gap : conclusion.gaps) {
+      open.insert(gap.kind);
+    }
+  }
+  if (more.accepted) {
+    (to.accepted ? *to.accepted : to.accepted.emplace())
+        .insert(more.accepted->begin(), more.accepted->end());
+  }
+  if (to.accepted) {
+    std::erase_if(*to.accepted, [&open](auto kind) { return open.contains(kind); });
+  }
   traces::add(to.blind_spots, more.blind_spots);
+  to.undecided_runs += more.undecided_runs;
   if (more.aimed) {
     aim::Coverage sum = to.aimed ? *to.aimed : aim::Coverage();
     sum.sites = std::max(sum.sites, more.aimed->sites);

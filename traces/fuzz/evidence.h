@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/blind_spot.h"
+#include "traces/conclusion.h"
 
 namespace aim {
 struct Coverage;
@@ -23,6 +23,13 @@ struct Evidence {
   std::set<std::string> properties = {};  // the same, by the names under which they fail
   traces::BlindSpots blind_spots = {};
   std::shared_ptr<const aim::Coverage> aimed = {};  // null: no search was aimed
+  std::optional<traces::GapKinds> accepted = {};    // as for traces::decide()
+  std::uint64_t undecided_runs = 0;                 // that had the blind spot `undecided_rows`
+
+  // `code`: of the runs alone.
+  traces::Conclusion conclusion(int code) const;
+  // Whether its gaps are such that no further run is worth making.
+  bool tests_nothing() const;
 
   // Takes over the members of these names that commands::System and trial::Source have.
   void set_checks(const std::optional<std::vector<std::string>>& checks,
@@ -33,11 +40,15 @@ struct Evidence {
   void note_faults(std::uint64_t faults);
 };
 
-// The rows of a summary that stand above its verdict. Those below it are rows_of(blind_spots).
-std::string rows_of(const Evidence& evidence, bool names_aims_left);
+// The rows of a summary that stand above its verdict.
+std::string rows_of(const Evidence& evidence);
 // The members `checked`, `checks`, `aimed`, `blind_spots` and `warnings`, as far as they are known.
 // `violated`: the properties that have failed.
 faults::Json json_of(const Evidence& evidence, const std::set<std::string>& violated);
+// The same for a report, with the member `conclusion`. Without a pass or a failure, no check has
+// passed.
+faults::Json json_of(const Evidence& evidence, const std::set<std::string>& violated,
+                     const traces::Conclusion& conclusion);
 // Errors: faults::Json::exception.
 Evidence evidence_from(const faults::Json& json);
 

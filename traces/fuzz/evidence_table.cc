@@ -10,7 +10,8 @@ Evidence evidence_in(Sqlite& database, const std::string& text) {
   }
 }
 
-void note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence) {
+Evidence note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence,
+                       bool has_faults) {
   {
     Rows rows = database.query(
         "SELECT json FROM evidence WHERE build = ?1 AND scenario = ?2 AND shard = ?3", key.build,
@@ -18,14 +19,19 @@ void note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence) 
     if (rows.next()) {
       const Evidence before = evidence_in(database, rows.text(0));
       traces::BlindSpots lasting = before.blind_spots;
-      lasting.erase({.kind = traces::BlindSpot::Kind::no_fault});
+      std::erase_if(lasting, [has_faults](const traces::BlindSpot& it) {
+        using enum traces::BlindSpot::Kind;
+        return it.kind == host_problem || (it.kind == no_fault && has_faults);
+      });
       traces::add(evidence.blind_spots, lasting);
+      evidence.undecided_runs += before.undecided_runs;
       evidence.aimed = evidence.aimed ? evidence.aimed : before.aimed;
     }
   }
   database.run("INSERT OR REPLACE INTO evidence VALUES (?1, ?2, ?3, ?4)", key.build, key.scenario,
                key.shard,
                json_of(evidence, {}).dump(-1, ' ', false, faults::Json::error_handler_t::replace));
+  return evidence;
 }
 
 // A scenario of one name gets a new row when its files change. Only the latest one counts.

@@ -15,8 +15,10 @@ struct EvidenceKey {
   std::int64_t scenario = 0;
   std::uint64_t shard = 0;
 };
-// Replaces an earlier note, but keeps its blind spots, and its aimed search if this one has none.
-void note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence);
+// Replaces an earlier note, but keeps the blind spots that still apply, and its aimed search if
+// this one has none. `has_faults`: one has taken effect since that note. Returns the new note.
+Evidence note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence,
+                       bool has_faults);
 // Of all shards and scenarios of the build that has run last.
 Evidence noted_evidence(Sqlite& database);
 

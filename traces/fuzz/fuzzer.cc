@@ -211,6 +211,8 @@ std::optional<Task> Fuzzer::next_seed() {
 void Fuzzer::take(const Done& done) {
   if (const std::optional<Result>& result = done.first.result) {
     traces::add(totals_.blind_spots, result->blind_spots);
+    totals_.undecided_runs +=
+        has_kind(result->blind_spots, traces::BlindSpot::Kind::undecided_rows) ? 1 : 0;
   }
   if (done.first.task.aimed) {
     count_aimed(done);

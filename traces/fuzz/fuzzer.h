@@ -38,6 +38,7 @@ struct Totals {
   std::shared_ptr<const aim::Coverage> aimed = {};  // null: the search was not aimed
   std::uint64_t aimed_runs = 0;                     // `runs` does not count them
   traces::BlindSpots blind_spots = {};
+  std::uint64_t undecided_runs = 0;  // as in Evidence
 };
 
 // A failing run that is already in the database.

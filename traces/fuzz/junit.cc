@@ -91,16 +91,18 @@ void add_cases(Suite& suite, const Overview& overview, const ReportContext& cont
 
 // What the cases rest on, as the output of their suite.
 std::string evidence_element(const Overview& overview, const ReportContext& context) {
-  std::string text = rows_of(overview.evidence, true);
-  for (const std::string& warning : warnings_of(overview, context)) {
+  std::string text = rows_of(overview.evidence) + rows_of(conclusion_of(overview));
+  for (const std::string& warning : context.warnings) {
     text += "Warning        " + warning + "\n";
   }
-  return text.empty() ? "" : "    <system-out>" + xml_text(text) + "</system-out>\n";
+  return "    <system-out>" + xml_text(text) + "</system-out>\n";
 }
 
-std::string counts_of(std::size_t tests, std::size_t failures, std::int64_t wall_us) {
+std::string counts_of(std::size_t tests, std::size_t failures, std::int64_t wall_us,
+                      std::size_t errors = 0) {
   return attribute("tests", std::to_string(tests)) +
-         attribute("failures", std::to_string(failures)) + attribute("errors", "0") +
+         attribute("failures", std::to_string(failures)) +
+         attribute("errors", std::to_string(errors)) +
          attribute("time", fmt::format("{}.{:03}", wall_us / 1'000'000, wall_us / 1000 % 1000));
 }
 
@@ -134,6 +136,16 @@ std::string xml_text(const std::string& text) {
   return allowed;
 }
 
+std::string junit_case_of(const traces::Conclusion& conclusion, const std::string& classname) {
+  if (conclusion.is_decided()) {
+    return {};
+  }
+  return "    <testcase" + attribute("classname", classname) + attribute("name", "verdict") +
+         attribute("time", "0") + ">\n      <error" + attribute("type", "inconclusive") +
+         attribute("message", conclusion.headline()) + ">" + xml_text(rows_of(conclusion)) +
+         "</error>\n    </testcase>\n";
+}
+
 std::string junit(const Overview& overview, const ReportContext& context) {
   std::string suites;
   std::size_t tests = 0;
@@ -153,9 +165,15 @@ std::string junit(const Overview& overview, const ReportContext& context) {
     failures += suite.failures;
     wall_us += totals.wall_us;
   }
+  const std::string verdict = junit_case_of(conclusion_of(overview), "drawproof");
+  const std::size_t errors = verdict.empty() ? 0 : 1;
+  if (errors > 0) {
+    suites += "  <testsuite" + attribute("name", "drawproof") + counts_of(1, 0, 0, errors) + ">\n" +
+              verdict + "  </testsuite>\n";
+  }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" +
-         attribute("name", "drawproof fuzz") + counts_of(tests, failures, wall_us) + ">\n" +
-         suites + "</testsuites>\n";
+         attribute("name", "drawproof fuzz") +
+         counts_of(tests + errors, failures, wall_us, errors) + ">\n" + suites + "</testsuites>\n";
 }
 
 }  // namespace fuzz

@@ -97,11 +97,12 @@ void merge_notes(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& 
   if (has_table(other, "evidence")) {
     Rows noted = other.query("SELECT build, scenario, shard, json FROM evidence ORDER BY rowid");
     while (noted.next()) {
+      const Evidence evidence = evidence_in(other, noted.text(3));
       note_evidence(into,
                     {.build = builds.at(noted.integer(0)),
                      .scenario = scenarios.at(noted.integer(1)),
                      .shard = noted.natural(2)},
-                    evidence_in(other, noted.text(3)));
+                    evidence, !has_kind(evidence.blind_spots, traces::BlindSpot::Kind::no_fault));
     }
   }
   const LastCampaign theirs = last_campaign(other);

@@ -52,7 +52,7 @@ std::string merged_text(const FindingView& finding);
 // Such as "fixed: the faults struck and it holds". Empty: FindingView::retried is.
 std::string retried_text(const FindingView& finding);
 
-// The blind spots, and ReportContext::warnings.
+// The caveats of the verdict, and ReportContext::warnings.
 std::vector<std::string> warnings_of(const Overview& overview, const ReportContext& context);
 
 // Such as "1 new, 2 still failing, 0 fixed".
@@ -75,6 +75,10 @@ std::string annotations(const Overview& overview, const ReportContext& context);
 // Escapes a text for an XML element or a quoted attribute (XML 1.0, sections 2.2 and 2.4). Control
 // characters, which XML cannot express, are left out, and invalid UTF-8 is replaced.
 std::string xml_text(const std::string& text);
+
+// The test case that keeps a report without failures from looking green. Empty: the verdict is a
+// pass or a failure.
+std::string junit_case_of(const traces::Conclusion& conclusion, const std::string& classname);
 
 // Where a campaign's reports for CI go.
 struct ReportFiles {

@@ -113,13 +113,18 @@ Json sarif(const Overview& overview, const ReportContext& context) {
   run["results"] = traces::json_list(overview.findings, [&](const FindingView& finding) {
     return result_of(finding, context, rules);
   });
-  const auto notification = [](const std::string& warning) -> Json {
-    return {{"level", "warning"}, {"message", {{"text", warning}}}};
-  };
-  run["invocations"] = Json::array({{{"executionSuccessful", true},
-                                     {"toolExecutionNotifications",
-                                      traces::json_list(warnings_of(overview, context), notification)}}});
-  run["properties"] = json_of(overview.evidence, violated_in(overview));
+  const traces::Conclusion conclusion = conclusion_of(overview);
+  Json notifications = Json::array();
+  for (const auto& [level, lines] :
+       {std::pair("error", conclusion.reasons()), {"note", warnings_of(overview, context)}}) {
+    for (const std::string& line : lines) {
+      notifications.push_back({{"level", level}, {"message", {{"text", line}}}});
+    }
+  }
+  run["invocations"] = Json::array({{{"executionSuccessful", conclusion.is_decided()},
+                                     {"exitCode", conclusion.exit_code},
+                                     {"toolExecutionNotifications", notifications}}});
+  run["properties"] = json_of_evidence(overview);
   Json log;
   log["$schema"] =
       "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/"

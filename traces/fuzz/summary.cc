@@ -79,7 +79,7 @@ std::string retried_text(const FindingView& finding) {
 }
 
 std::vector<std::string> warnings_of(const Overview& overview, const ReportContext& context) {
-  std::vector<std::string> warnings = sentences_of(overview.evidence.blind_spots);
+  std::vector<std::string> warnings = conclusion_of(overview).caveats();
   warnings.insert(warnings.end(), context.warnings.begin(), context.warnings.end());
   return warnings;
 }
@@ -101,18 +101,21 @@ std::string summary(const Overview& overview, const ReportContext& context) {
   for (const auto& [name, totals] : overview.scenarios) {
     runs += totals.runs;
   }
-  std::string text =
-      fmt::format("\n## drawproof: {}\n\nThe database has {} runs.\n\n", tally_of(overview), runs);
+  const traces::Conclusion conclusion = conclusion_of(overview);
+  std::string text = fmt::format("\n## drawproof: {}\n\n**{}**. The database has {} runs.\n\n",
+                                 tally_of(overview), conclusion.headline(), runs);
+  for (const std::string& reason : conclusion.reasons()) {
+    text += code_span(reason) + "\n\n";
+  }
   if (const std::shared_ptr<const aim::Coverage>& aimed = overview.evidence.aimed) {
     text += fmt::format("Aimed search: {}, in {} runs.\n\n", words_of(*aimed), aimed->runs);
   }
-  const std::set<std::string> violated = violated_in(overview);
-  for (const std::string& check : overview.evidence.properties) {
-    text += fmt::format("{} check: {}\n\n", violated.contains(check) ? "**Failed**" : "Passed",
-                        code_span(check));
+  for (const auto& [check, status] : statuses_of_checks(overview)) {
+    text += fmt::format("{0}{1}{0} check: {2}\n\n", status == CheckStatus::passed ? "" : "**",
+                        title_of(status), code_span(check));
   }
   for (const std::string& warning : warnings_of(overview, context)) {
-    text += "**Warning**: " + code_span(warning) + "\n\n";
+    text += code_span(warning) + "\n\n";
   }
   std::string details;
   std::size_t explained = 0;

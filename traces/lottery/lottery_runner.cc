@@ -163,18 +163,20 @@ class LotteryRunner final : public commands::Runner {
     return runs_.plan && !runs_.plan->faults.empty() && summary_.all_idle(*runs_.plan);
   }
 
-  void report(const commands::Swept& swept, const commands::SweepEnd& end) override {
+  int report(const commands::Swept& swept, const commands::SweepEnd& end) override {
+    const traces::Conclusion conclusion = traces::decide(end.code, summary_.blind_spots);
     summary_.wall_s = std::max(1e-9, end.took_s);
     if (runs_.json) {
-      print_summary_json(runs_, summary_);
-      return;
+      print_summary_json(runs_, summary_, conclusion);
+      return conclusion.exit_code;
     }
-    print_summary(runs_, summary_);
+    print_summary(runs_, summary_, conclusion);
     if (options_.budget != "0") {
       for (const auto& [kind, text] : traces_to_explain(swept.findings)) {
         traces::say("\n{}", keep_and_explain(text));
       }
     }
+    return conclusion.exit_code;
   }
 
  private:
@@ -232,11 +234,9 @@ class LotteryRunner final : public commands::Runner {
       const std::string why = explains ? keep_and_explain(to_text(trace())) : "";
       traces::say("{}{}", why.empty() ? "" : "\n", why);
     }
-    if (!figures_.divergence.empty()) {
-      return worse(code, kNonDeterminism);
-    }
+    const int decided = conclusion_of(played_.report, figures_).exit_code;
     const bool cut_short = runs_.repeat_check && !figures_.repeated;
-    return code == kHolds && cut_short ? int{kInterrupted} : code;
+    return decided == kHolds && cut_short ? int{kInterrupted} : decided;
   }
 
   const commands::System& system_;

@@ -143,6 +143,7 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
     RunFigures figures;
     figures.wall_s = wall_s;
     figures.notes = notes;
+    figures.is_stopped = replayed.stopped;
     traces::say("{}", options.quiet ? "" : "\n");
     print_report(run, replayed.report, figures);
     if (!replayed.waits.empty()) {

@@ -9,7 +9,10 @@
 #include "system/lottery/protocol/game.h"
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
+#include "traces/commands/replay.h"
+#include "traces/conclusion.h"
 #include "traces/lottery/curves.h"
+#include "traces/lottery/exit_code.h"
 #include "traces/version.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -23,7 +26,7 @@ using properties::Verdict;
 using traces::hex;
 using traces::seconds;
 
-void print_purchases(const Report& report) {
+void print_purchases(const Report& report, bool knows_payments) {
   std::int64_t total = 0;
   std::string states;
   for (const auto& [state, count] : report.tally.purchases_by_state) {
@@ -31,6 +34,10 @@ void print_purchases(const Report& report) {
     states += fmt::format("  {} {}", state, count);
   }
   traces::say("Purchases      {}{}\nTickets sold   {}\n", total, states, report.tally.tickets_sold);
+  if (!knows_payments) {
+    traces::say("Bank           not read\n");
+    return;
+  }
   traces::say("Bank           {} charges, {} refunds, {} declines\n", report.tally.charges,
               report.tally.refunds, report.tally.declines);
 }
@@ -185,25 +192,19 @@ bool all_checked(const Report& report) {
                      [](const auto& property) { return property.checks > 0 || !property.applies; });
 }
 
-const char* sentence(const Report& report) {
-  switch (report.verdict) {
-    case Verdict::holds:
-      return all_checked(report)
-                 ? "HOLDS. Nothing was oversold, nobody was charged twice, everything came to rest."
-                 : "HOLDS as far as it was checked. Too little happened to judge every property.";
-    case Verdict::safety_violated:
-      return "VIOLATED. A safety property does not hold.";
-    case Verdict::liveness_violated:
-      return "STUCK. Nothing wrong happened, but not everything came to an end.";
-    case Verdict::aborted:
-      return "ABORTED. A process of the system under test ended by itself.";
-    case Verdict::interrupted:
-      return "INTERRUPTED. What was checked up to here holds; liveness was not judged.";
-  }
-  return "";
+const char* words_of_pass(const Report& report) {
+  return all_checked(report)
+             ? "PASS. Nothing was oversold, nobody was charged twice, everything came to rest."
+             : "PASS for the properties that this run has reached.";
 }
 
 }  // namespace
+
+traces::Conclusion conclusion_of(const Report& report, const RunFigures& figures) {
+  const int code = exit_code(report.verdict);
+  return traces::decide(figures.divergence.empty() ? code : worse(code, kNonDeterminism),
+                        figures.blind_spots);
+}
 
 void print_probes(const properties::ProbeCounts& counts, bool verbose) {
   const std::vector<std::string> never = properties::never_reached(counts);
@@ -259,8 +260,8 @@ void print_header(const RunOptions& options) {
   std::fflush(stdout);
 }
 
-void print_outcome(const Report& report) {
-  print_purchases(report);
+void print_outcome(const Report& report, bool knows_payments) {
+  print_purchases(report, knows_payments);
   print_draws(report);
 }
 
@@ -291,7 +292,10 @@ void print_report(const RunOptions& options, const Report& report, const RunFigu
   for (const std::string& note : figures.notes) {
     traces::say("{}\n", note);
   }
-  traces::say("Verdict        {}\n{}", sentence(report), rows_of(figures.blind_spots));
+  const traces::Conclusion conclusion = conclusion_of(report, figures);
+  traces::say("{}", figures.is_stopped && conclusion.exit_code == kInterrupted
+                        ? commands::kStoppedRow
+                        : rows_of(conclusion, words_of_pass(report)));
   traces::say("Run it again   {}{}\n", options.reproduce(options.seed),
               figures.divergence.empty() ? "" : " --repeat-check");
 }

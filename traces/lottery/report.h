@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "properties/universe/universe.h"
-#include "traces/blind_spot.h"
+#include "traces/conclusion.h"
 #include "traces/lottery/run_options.h"
 
 namespace cli {
@@ -17,7 +17,10 @@ struct RunFigures {
   std::vector<std::string> notes;  // lines that are printed before the verdict
   std::string explanation;         // of a failure, as JSON; empty: none
   traces::BlindSpots blind_spots;
+  bool is_stopped = false;  // before its end, as the user has asked
 };
+
+traces::Conclusion conclusion_of(const properties::Report& report, const RunFigures& figures);
 
 // How many rare situations were reached; if `verbose`, also which were not.
 void print_probes(const properties::ProbeCounts& counts, bool verbose);
@@ -26,7 +29,7 @@ void print_holding(std::size_t holding, std::size_t open);
 // What is violated, with the first findings; the rest only if `verbose`.
 void print_properties(const properties::Report& report, bool verbose);
 // Purchases, what the bank did, and the draws.
-void print_outcome(const properties::Report& report);
+void print_outcome(const properties::Report& report, bool knows_payments = true);
 void print_header(const RunOptions& options);
 void print_report(const RunOptions& options, const properties::Report& report,
                   const RunFigures& figures);

@@ -76,6 +76,7 @@ void print_json(const RunOptions& options, const Report& report, const RunFigure
   }
   json["never_struck"] = json_list(report.idle, [](const auto& fault) { return to_json(fault); });
   json["blind_spots"] = json_of(figures.blind_spots);
+  json["conclusion"] = json_of(conclusion_of(report, figures));
   json["process_crashes"] = report.hosts.process_crashes;
   json["power_losses"] = report.hosts.power_losses;
   json["power_cuts"] = report.hosts.power_cuts;

@@ -11,18 +11,6 @@
 #include "traces/version.h"
 
 namespace cli {
-namespace {
-
-std::string verdict_of_sweep(const RunOptions& options, const Summary& summary) {
-  const std::string runs = std::to_string(summary.runs) + " runs";
-  const bool missed = summary.missed && !summary.missed->empty();
-  return summary.failed > 0 ? "FAILED: " + std::to_string(summary.failed) + " of " + runs
-         : missed           ? "QUOTA MISSED; all " + runs + " hold"
-         : summary.runs < options.range->count() ? "INTERRUPTED; the first " + runs + " hold"
-                                                 : "HOLDS in all " + runs;
-}
-
-}  // namespace
 
 void Summary::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures) {
   const std::uint64_t seed = run.first.task.seed;
@@ -72,7 +60,8 @@ bool Summary::all_idle(const faults::Plan& plan) const {
   });
 }
 
-void print_summary(const RunOptions& options, const Summary& summary) {
+void print_summary(const RunOptions& options, const Summary& summary,
+                   const traces::Conclusion& conclusion) {
   traces::say("\nRuns           {} of {}, {} failed{}{}\n", summary.runs, options.range->count(),
               summary.failed,
               options.repeat_check ? (summary.diverged == 0 ? ", each repeated with the same digest"
@@ -128,11 +117,11 @@ void print_summary(const RunOptions& options, const Summary& summary) {
   if (!options.verbose) {
     print_holding(holding, open);
   }
-  traces::say("Verdict        {}\n{}", verdict_of_sweep(options, summary),
-              rows_of(summary.blind_spots));
+  traces::say("{}", rows_of(conclusion, fmt::format("PASS in all {} runs", summary.runs)));
 }
 
-void print_summary_json(const RunOptions& options, const Summary& summary) {
+void print_summary_json(const RunOptions& options, const Summary& summary,
+                        const traces::Conclusion& conclusion) {
   faults::Json json = {{"version", 1}, {"program", version()}, {"commit", commit()}};
   json["scenario"] = options.scenario.name;
   json["runs"] = summary.runs;
@@ -144,6 +133,7 @@ void print_summary_json(const RunOptions& options, const Summary& summary) {
   json["faults"] = summary.faults;
   json["probes"] = summary.probes;
   json["blind_spots"] = json_of(summary.blind_spots);
+  json["conclusion"] = json_of(conclusion);
   json["slowest_recovery_s"] = summary.slowest_recovery_s;
   if (summary.missed) {
     json["quota_missed"] = traces::json_list(*summary.missed, [](const auto& it) -> faults::Json {

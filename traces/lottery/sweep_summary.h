@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "properties/universe/probes.h"
+#include "traces/conclusion.h"
 #include "traces/lottery/run_options.h"
 #include "traces/runs/runs.h"
 
@@ -45,7 +46,9 @@ struct Summary {
   bool all_idle(const faults::Plan& plan) const;
 };
 
-void print_summary(const RunOptions& options, const Summary& summary);
-void print_summary_json(const RunOptions& options, const Summary& summary);
+void print_summary(const RunOptions& options, const Summary& summary,
+                   const traces::Conclusion& conclusion);
+void print_summary_json(const RunOptions& options, const Summary& summary,
+                        const traces::Conclusion& conclusion);
 
 }  // namespace cli

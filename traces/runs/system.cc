@@ -64,7 +64,8 @@ commands::Replayed System::show(const Showing& showing) const {
   const Played played =
       play({.trace = showing.trace == nullptr ? draw({.seed = showing.seed}) : *showing.trace});
   const auto report = [verdict = played.trace.verdict](const std::vector<std::string>& notes) {
-    traces::say("{}\n", commands::note_line("Verdict", commands::verdict_text(verdict)));
+    traces::say("{}\n{}", commands::note_line("Run", commands::verdict_text(verdict)),
+                rows_of(traces::decide(terminal::exit_code(verdict.outcome))));
     for (const std::string& note : notes) {
       traces::say("{}\n", note);
     }

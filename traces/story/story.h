@@ -208,6 +208,8 @@ struct Recipe {
   std::string reproduce;  // the command line that runs it again
   std::size_t faults = 0;
   bool is_branch = false;  // of `seed`, which alone gives another run (fuzz/search/branch.h)
+  std::string recorded_failure = {};  // in words, if the trace has one
+  std::string gap = {};               // why a run without a failure is no pass, in words
 };
 
 // Something that was counted over time, such as the tickets that users wanted.

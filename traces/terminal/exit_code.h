@@ -32,19 +32,14 @@ inline int exit_code(traces::Outcome outcome) {
   return kind ? exit_code(*kind) : outcome == traces::Outcome::holds ? kHolds : kInterrupted;
 }
 
-// For the line "Verdict" after runs of which not all hold.
-inline const char* verdict_of_failure(int code) {
-  return code == kUnsupported ? "NOT SUPPORTED: the simulation lacks what a guest needs"
-                              : "DOES NOT HOLD";
-}
-
-// The more important of two exit codes: 1 comes first, then 5, 4, 3, 8, then all others.
+// The more important of two exit codes: 1 comes first, then 5, 4, 3, 9, 8, then all others.
 inline int worse(int a, int b) {
   const auto rank = [](int code) {
-    return code == kSafetyViolated     ? 5
-           : code == kAborted          ? 4
-           : code == kNonDeterminism   ? 3
-           : code == kLivenessViolated ? 2
+    return code == kSafetyViolated     ? 6
+           : code == kAborted          ? 5
+           : code == kNonDeterminism   ? 4
+           : code == kLivenessViolated ? 3
+           : code == kInternalError    ? 2
            : code == kUnsupported      ? 1
                                        : 0;
   };

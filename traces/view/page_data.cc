@@ -70,6 +70,8 @@ Json run_of(const Story& story) {
           {"trace_commit", recipe.trace_commit},
           {"digest", recipe.digest},
           {"outcome", recipe.outcome},
+          {"recorded_failure", recipe.recorded_failure},
+          {"gap", recipe.gap},
           {"note", recipe.note},
           {"reproduce", recipe.reproduce},
           {"faults", recipe.faults},

@@ -25,10 +25,14 @@ function fill_headline() {
   by_id("pager").hidden = violations.length < 2;
   by_id("violation-place").textContent = bad ? "violation " + (state.violation + 1) + " of " + violations.length : "";
   if (!bad) {
-    by_id("badge").textContent = run.outcome === "unsupported" ? "?" : "✓";
-    by_id("title").textContent = run.outcome === "holds" ? "Every property held" : "The run ended: " + run.outcome.replace(/_/g, " ");
+    const passes = run.outcome === "holds" && !run.recorded_failure && !run.gap;
+    by_id("head").classList.toggle("open", !passes);
+    by_id("badge").textContent = passes ? "✓" : "?";
+    by_id("title").textContent = passes ? "Every property passed"
+      : run.outcome !== "holds" ? "The run ended: " + run.outcome.replace(/_/g, " ")
+      : run.recorded_failure ? "The recorded failure did not reproduce" : "Inconclusive";
     by_id("what").textContent = "Scenario " + run.scenario + ", " + run.branch_of + "seed " + run.seed + ": " + grouped(events.count) + " events and " + grouped(messages.count) + " messages in " + seconds(end_us, 1) + " of virtual time, under " + counted(run.faults, "fault") + ".";
-    by_id("rule").textContent = run.about;
+    by_id("rule").textContent = run.gap || (run.recorded_failure ? "Recorded: " + run.recorded_failure : run.about);
     return;
   }
   by_id("badge").textContent = /^[SL]\d+$/.test(violation.property) ? violation.property : "!";

@@ -38,6 +38,38 @@ run_violates() {
   verdict_is ".property == \"$1\""
 }
 
+faults_strike() { is "$(jq -s 'map(select(.type == "fault" and .strikes))' <<<"$printed")" "length == $1"; }
+
+# unpack PROJECT: enters a new copy of it from the folder `stored`, because commands add to the findings that later ones read.
+unpack() {
+  cd "$work"
+  rm -rf "$1"
+  tar -xzf "$stored/$1.tar.gz"
+  cd "$1"
+}
+
+# goes_on CODE ARGUMENT...: this `fuzz` adds a campaign and runs to campaign.db. `printed` has its result.
+goes_on() {
+  local runs
+  ends 0 campaign show campaign.db --json
+  runs="$(jq .total.runs <<<"$printed")"
+  ends "$1" fuzz "${@:2}" --seed-base 100 --json
+  is "$("$drawproof" campaign show campaign.db --json)" "(.campaigns | length) == 2 and .total.runs > $runs"
+}
+
+# `config` prints each member of config.json, with the same value.
+config_is_as_stored() {
+  local changed
+  ends 0 config
+  changed="$(jq --slurpfile stored config.json --arg project "$(pwd -P)" '
+    def changes($now; $path):
+      if type == "object" and ($now | type) == "object" or type == "array" and ($now | type) == "array" and length == ($now | length)
+      then keys[] as $key | .[$key] | changes($now[$key]; $path + [$key])
+      else select(. != $now) | $path end;
+    walk(if type == "string" then split($project) | join("PROJECT") else . end) as $now | [$stored[0] | changes($now; [])]' <<<"$printed")"
+  is "$changed" '. == []'
+}
+
 needs_guests() {
   [[ "$(uname -m)" == x86_64 && -x /usr/bin/python3 ]] || { echo "Compose projects need x86-64 and /usr/bin/python3" && exit 77; }
 }
@@ -101,9 +133,13 @@ start_bank() {  # FOLDER
 }
 ask_bank() { curl --silent --globoff --user sk_test_1: "${@:2}" "http://$provider/v1/$1"; }  # PATH OPTION...
 
+hashes_in() { find "$1" -type f -exec sha256sum {} + | sort; }
+
 audit_says() {  # FOLDER PATTERN...
-  local report pattern
-  report="$("$drawproof" audit "$1")" || { echo "$report" && fails "the audit of $1 does not hold"; }
+  local before report pattern
+  before="$(hashes_in "$1")"
+  report="$("$drawproof" audit "$1")" || { echo "$report" && fails "the audit of $1 does not pass"; }
+  [[ "$(hashes_in "$1")" == "$before" ]] || fails "the audit has changed $1"
   for pattern in "${@:2}"; do
     has "$report" "$pattern"
   done

@@ -24,10 +24,10 @@ before(async () => {
 after(async () => {
   await browser.close();
   assert.deepEqual([await lottery.stop(), (await bank.stop()).code], [0, 0]);
-  for (const [folders, said] of [[[folder, 'data/provider-bank'], /the provider's records/], [[folder], /Not judged: what the payment provider/]]) {
+  for (const [folders, said, code] of [[[folder, 'data/provider-bank'], /the provider's records/, 0], [[folder], /payments were not checked/, 6]]) {
     const audit = drawproof('audit', ...folders);
     assert.match(audit.stdout, said);
-    assert.equal(audit.status, 0, audit.stdout);
+    assert.equal(audit.status, code, audit.stdout);
   }
   assert.match(drawproof('serve', '--data', folder, '--listen', `127.0.0.1:${await freePort()}`).stderr, /Start it with --payments/);
 });

@@ -379,7 +379,7 @@ TEST_F(Aimed, ShardsShareTheAimsAndACampaignGoesOnWhereItHasEnded) {
 TEST_F(Aimed, AFirstRunThatFailsIsTheFinding) {
   add_shop("sys.exit('no fault is needed for this')");
   const Ended ended = expect({"test", "compose.yaml"}, 1,
-                             {"Found by the first run, without faults", "It fails without faults"});
+                             {"Found by a run without faults", "It fails without faults"});
   EXPECT_FALSE(has(ended.out, "Aimed"));
   expect({"replay", findings() + "/seed-1.json", "--verify"}, 1);
 }

@@ -54,12 +54,12 @@ TEST_F(RowChecks, AQueryThatReturnsRowsFailsAndItsRowsAreExplained) {
           "A buyers → shop  POST /buy/ann", "B buyers → shop  POST /buy/bob",
           "A   commit  stock: free 1 → 0", "B   commit  stock: free 0 → -1"});
   set_up(kNoNegativeStock, kInOneTransaction);
-  expect_calm(0, {"1 query", "HOLDS"});
+  expect_calm(0, {"1 query", "PASS"});
 }
 
 TEST_F(RowChecks, OnlyAlwaysSeesWhatAJobRepairs) {
   set_up(kNoNegativeStock, kRepairsLater);
-  expect_calm(0, {"HOLDS"});
+  expect_calm(0, {"PASS"});
   set_up("checks: {no oversell: {query: SELECT 1 FROM stock WHERE free < 0, always: true}}",
          kRepairsLater);
   expect_calm(1, {"no oversell"});
@@ -111,7 +111,7 @@ TEST_F(RowChecks, TwoDatabasesWithTheTableNeedAName) {
   set_up(kNoNegativeStock, two);
   expect_calm(2, {"both shop/other.db and shop/shop.db"});
   set_up("checks: {a: {query: SELECT 1 FROM stock WHERE free < 0, database: shop/shop.db}}", two);
-  expect_calm(0, {"HOLDS"});
+  expect_calm(0, {"PASS"});
 }
 
 TEST_F(RowChecks, WithoutADatabaseNothingHolds) {
@@ -130,7 +130,7 @@ TEST_F(RowChecks, NamedTablesFindARaceAndSpareItsFix) {
   set_up("tables: [stock, orders]", kChecksThenActs);
   expect_calm(1, {"the rows are those of a serial run", "orders has 2 rows"});
   set_up("tables: [stock, orders]", kInOneTransaction);
-  expect({"test", "--seeds", "1..1", "--aim", "12"}, 0, {"2 tables against serial runs", "HOLDS"});
+  expect({"test", "--seeds", "1..1", "--aim", "12"}, 0, {"2 tables against serial runs", "PASS"});
 }
 
 // Bob gets the number 1 here, and Ann in the serial run that follows this one.
@@ -177,9 +177,9 @@ def buy(name):
     time.sleep(2 if name == "ann" else 0)
     sql(f"INSERT OR IGNORE INTO vouchers VALUES (1, '{name}')")
 )py");
-  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
   expect({"prove", "compose.yaml", "--only", "orders", "--preemptions", "0"}, 6,
-         {"could not be judged", "INCOMPLETE"});
+         {"could not be judged", "INCONCLUSIVE"});
 }
 
 // After a crash, the database is past the limit of reading.
@@ -189,9 +189,9 @@ TEST_F(RowChecks, RowsThatAreNotJudgedAfterAFaultLeaveAProofIncomplete) {
              R"py(if os.path.exists("/started"): os.truncate("/shop.db", 1 << 29)
 open("/started", "w").close()
 )py");
-  expect_calm(0, {"HOLDS"});
+  expect_calm(0, {"PASS"});
   expect({"prove", "compose.yaml", "--only", "calls"}, 6,
-         {"INCOMPLETE", "the rows were not judged"});
+         {"INCONCLUSIVE", "the rows were not judged"});
 }
 
 // Bob's checkout gives up because Ann's is under way, which happens in no serial run.
@@ -208,7 +208,7 @@ def buy(name):
   };
   for (const char* const text : {R"({"errors": [{"message": "busy"}]})", R"({"error": "busy"})"}) {
     answers_a_conflict_with(text);
-    EXPECT_FALSE(has(expect_calm(0, {"HOLDS"}).out, "Warning")) << text;
+    EXPECT_FALSE(has(expect_calm(0, {"PASS"}).out, "Warning")) << text;
   }
   answers_a_conflict_with(R"({"ok": true, "error": null, "errors": []})");
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
@@ -227,7 +227,7 @@ def buy(name):
     time.sleep(2)
     lock.release()
 )py");
-    return has(expect_calm(0, {"HOLDS"}).out, "a run that accepts its request: POST /buy/bob");
+    return has(expect_calm(0, {"PASS"}).out, "a run that accepts its request: POST /buy/bob");
   };
   EXPECT_TRUE(warns("[orders]", "SELECT 1"));
   expect({"prove", ".", "--only", "orders"}, 6, {"a client was refused"});
@@ -245,7 +245,7 @@ def buy(name):
     time.sleep(2)
     return '{"error": "no"}' if buyers[-1] != name else "sold"
 )py");
-  expect_calm(0, {"HOLDS", "a run that accepts its request: POST /buy/ann"});
+  expect_calm(0, {"PASS", "a run that accepts its request: POST /buy/ann"});
 }
 
 TEST_F(RowChecks, ARequestThatIsTurnedDownInOtherWordsLeavesTheRunUndecided) {
@@ -261,7 +261,7 @@ def buy(name):
 )py");
   };
   answers_a_conflict_with("come back later");
-  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
   answers_a_conflict_with("order 22 is placed");
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
 }
@@ -286,7 +286,7 @@ def buy(name):
 )py");
   };
   undoes_it_with("TOLD, SEATS = 'cancelled', 1");
-  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
   for (const char* const wrong : {"TOLD, SEATS = 'cancelled', 0", "TOLD, SEATS = 'paid', 1"}) {
     undoes_it_with(wrong);
     expect_calm(1, {"the rows are those of a serial run"});
@@ -314,7 +314,7 @@ def buy(name):
 )py");
   folder_.write("buyers.py",
                 std::string(kSmallClient) + "apart('/buy/ann', '/buy/bob', '/buy/cy')");
-  expect_calm(0, {"HOLDS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
 }
 
 // Without the fault, the reservation has expired when Ann pays.
@@ -329,8 +329,8 @@ def pay(name): return sql("UPDATE orders SET who = 'paid' WHERE who = 'held'; SE
   add("worker", "exec python3 -S /app/worker.py");
   folder_.write("plan.json", R"({"version": 1, "faults": [
       {"kind": "pause", "at_ms": 1000, "for_ms": 8000, "hosts": ["worker"]}]})");
-  expect_calm(0, {"expired", "HOLDS"});
-  const Ended late = expect({"test", "--seed", "1", "--plan", "plan.json"}, 0, {"paid", "HOLDS"});
+  expect_calm(0, {"expired", "PASS"});
+  const Ended late = expect({"test", "--seed", "1", "--plan", "plan.json"}, 0, {"paid", "PASS"});
   EXPECT_FALSE(has(late.out, "nothing that shows them to be wrong"));
 }
 
@@ -356,7 +356,7 @@ for attempt in range(3):
       {"kind": "pause", "at_ms": 1000, "for_ms": 13000, "hosts": ["worker"]},
       {"kind": "partition", "at_ms": 2500, "for_ms": 4500, "hosts": ["buyers"], "peers": ["shop"]}]})");
   expect({"test", "--seed", "1", "--plan", "plan.json"}, 0,
-         {"HOLDS", "nothing that shows them to be wrong"});
+         {"PASS", "nothing that shows them to be wrong"});
 }
 
 // All seeds of one start-up draw the same codes, but Bob's is another one if he meets Ann.
@@ -370,7 +370,7 @@ def buy(name):
     sql(f"INSERT INTO orders (who) VALUES ('c{code:x}')")
     inside.remove(name)
 )py");
-  expect_calm(0, {"HOLDS", "orders.who"});
+  expect_calm(0, {"PASS", "orders.who"});
 }
 
 TEST_F(RowChecks, ARowHasNoSecretAndStaysText) {

@@ -16,7 +16,7 @@ TEST_F(ComposeCommand, AServiceGetsItsSurroundingsAndChangesNoRealFile) {
   add("a", "echo $(id -u) $PWD $(uname -n) $GREETING; echo changed >/app/compose.yaml",
       "user: '77', working_dir: /new/folder, hostname: box, environment: {GREETING: hi}, "
       "x-drawproof: {role: client}");
-  expect_calm(0, {"77 /new/folder box hi", "Digest", "HOLDS"});
+  expect_calm(0, {"77 /new/folder box hi", "Digest", "PASS"});
   EXPECT_TRUE(input::read_text_file(folder_.file("compose.yaml"), 1000).starts_with("services"));
 }
 
@@ -36,7 +36,7 @@ TEST_F(ComposeCommand, AProjectAndItsProgramsMayLieAmongTemporaryFiles) {
                                         "], environment: {PATH: '/usr/bin:" + tools.path() +
                                         "'}, x-drawproof: {role: client}}");
   expect({"test", file, "--seed", "1", "--no-faults"}, 0,
-         {"a does not see this machine's " + lock, "\"visible\"", "HOLDS"});
+         {"a does not see this machine's " + lock, "\"visible\"", "PASS"});
 }
 
 TEST_F(ComposeCommand, AServiceWithARootFolderSeesNothingElse) {

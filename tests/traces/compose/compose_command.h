@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
+
 #include "system/input/input.h"
 #include "tests/traces/program.h"
 
@@ -34,11 +36,21 @@ class ComposeCommand : public testing::Test {
                       "fi\nwhile :; do : >/busy; sleep 2; rm /busy; sleep 1; done");
   }
 
+  // Takes a project of false_passes/ instead.
+  void copy(const std::string& project) {
+    std::filesystem::copy(DRAWPROOF_SOURCE_DIR "/tests/traces/compose/false_passes/" + project,
+                          folder_.path(), std::filesystem::copy_options::recursive);
+  }
+  void edit(const std::string& file, const std::string& from, const std::string& to) {
+    std::string text = read(file);
+    folder_.write(file, text.replace(text.find(from), from.size(), to));
+  }
+
   // Its exit code must be `code`, and its output must have the texts in their order.
   Ended expect(const std::vector<std::string>& words, int code,
                const std::vector<std::string>& texts = {}) {
     if (!services_.empty()) {
-      folder_.write("compose.yaml", top_ + "services:\n" + services_);
+      folder_.write("compose.yaml", top_ + "services:\n" + services_ + accepted_);
     }
     Ended ended = cli_test::run_program(cli_test::drawproof(), words, 0, {}, {folder_.path(), ""});
     const std::string all = ended.err + ended.out;
@@ -63,6 +75,10 @@ class ComposeCommand : public testing::Test {
   support::Folder folder_;
   std::string top_;
   std::string services_;
+  // Most projects here show one feature, and are no complete test of a shop. The tests of verdicts
+  // clear this.
+  std::string accepted_ =
+      "---\nx-drawproof: {accept: [no_check, no_write, unchecked_rows, no_fault]}\n";
 };
 
 // Sets a variable of the environment while it lives.

@@ -43,7 +43,7 @@ TEST_F(DoublePayments, ARepeatedRequestFailsWhateverItsMetadata) {
 
 TEST_F(DoublePayments, TwoClientsWhoPayTheSameHold) {
   set_up("charge(name, '&metadata[event]=1')", "apart('/pay/ann', '/pay/bob')");
-  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+  expect_after_lost_answer(0, {"Faults         1", "PASS"});
 }
 
 // The first one gives up, so the equal request of the second looks like its retry.
@@ -55,7 +55,7 @@ TEST_F(DoublePayments, AnEqualRequestThatTheRunWithoutFaultsHasTooHolds) {
         try: peer.recv(999)
         except OSError: pass
 )py");
-  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+  expect_after_lost_answer(0, {"Faults         1", "PASS"});
 }
 
 // The client goes on until one purchase has succeeded, so the lost answer brings a second customer.
@@ -71,7 +71,7 @@ TEST_F(DoublePayments, AnEqualRequestWithOtherCookiesIsNoRetry) {
 )py");
   };
   second_has("bob");
-  expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+  expect_after_lost_answer(0, {"Faults         1", "PASS"});
   second_has("ann");
   expect_after_lost_answer(1, {"Paid twice"});
 }
@@ -87,7 +87,7 @@ began = time.monotonic())py",
          "apart('/pay/ann', '/pay/bob')");
   folder_.write("plan.json", R"({"version": 1, "faults": [
       {"kind": "pause", "at_ms": 1000, "for_ms": 5000, "hosts": ["shop"]}]})");
-  expect({"test", "--seed", "1", "--plan", "plan.json", "--calls"}, 0, {"key ann2", "HOLDS"});
+  expect({"test", "--seed", "1", "--plan", "plan.json", "--calls"}, 0, {"key ann2", "PASS"});
 }
 
 // After the lost answer, the client makes another request, whose answer changes its cookie.
@@ -112,7 +112,7 @@ if not send("POST /pay/ann", "lang=en; s=first"):
   expect_after_lost_answer(1, {"Paid twice"});
   for (const char* const other : {"POST /page/login|lang=en; s=first", "GET /page/cart|lang=en"}) {
     between_comes(other);
-    expect_after_lost_answer(0, {"Faults         1", "HOLDS"});
+    expect_after_lost_answer(0, {"Faults         1", "PASS"});
   }
 }
 

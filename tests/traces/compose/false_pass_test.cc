@@ -1,7 +1,5 @@
 // The projects in false_passes/ tempt a command to hold, to say "fixed" or to stay silent although
 // their mistake is there. false_passes/run has those that need PostgreSQL or take longer.
-#include <filesystem>
-
 #include "faults/input.h"
 #include "tests/traces/compose/racing_shop.h"
 
@@ -10,14 +8,6 @@ namespace {
 
 class FalsePass : public ComposeCommand {
  protected:
-  void copy(const std::string& project) {
-    std::filesystem::copy(DRAWPROOF_SOURCE_DIR "/tests/traces/compose/false_passes/" + project,
-                          folder_.path(), std::filesystem::copy_options::recursive);
-  }
-  void edit(const std::string& file, const std::string& from, const std::string& to) {
-    std::string text = read(file);
-    folder_.write(file, text.replace(text.find(from), from.size(), to));
-  }
   // Repairs the project no-fsync.
   void sync_the_orders() {
     edit("app/shop.py", "orders.write(order + \"\\n\")",
@@ -92,7 +82,7 @@ TEST_F(FalsePass, TheLimitOfACampaignGovernsItsStartUpToo) {
 
 TEST_F(FalsePass, AKindThatCannotStrikeIsABlindSpot) {
   copy("named-kind");
-  const Ended ended = expect({"test", "--seeds", "1..5"}, 0, {"HOLDS", "Warning", "disk_loss"});
+  const Ended ended = expect({"test", "--seeds", "1..5"}, 0, {"PASS", "Warning", "disk_loss"});
   EXPECT_FALSE(has(ended.out, " 0 faults"));
   edit("compose.yaml", "crash, ", "");
   expect({"test"}, 2, {"disk_loss"});
@@ -119,7 +109,7 @@ TEST_F(FalsePass, AFaultThatHasSharedARunGetsOneOfItsOwn) {
   copy("no-fsync");
   sync_the_orders();
   expect({"test", "--aim", "25", "--seeds", "1..1"}, 0, {"Not alone ", "Not tried "});
-  const Ended whole = expect({"test", "--aim", "200", "--seeds", "1..1"}, 0, {"HOLDS"});
+  const Ended whole = expect({"test", "--aim", "200", "--seeds", "1..1"}, 0, {"PASS"});
   EXPECT_FALSE(has(whole.out, "Not alone ")) << whole.out;
   EXPECT_FALSE(has(whole.out, "Not tried ")) << whole.out;
 }
@@ -145,7 +135,7 @@ TEST_F(FalsePass, ChargesThatNameNoOrderAreABlindSpot) {
   copy("pay");
   const Variable name("NAME", "cart_id");
   const Ended ended = expect({"test", "--seeds", "1..1"}, 0,
-                             {"HOLDS", "charges of shop name no order", "cart_id", "Add metadata"});
+                             {"PASS", "charges of shop name no order", "cart_id", "Add metadata"});
   EXPECT_FALSE(has(ended.out, "nobody pays twice"));
   const faults::Json spots =
       faults::Json::parse(expect({"test", "--seeds", "1..1", "--json"}, 0).out).at("blind_spots");
@@ -178,7 +168,7 @@ TEST_F(BlindSpots, APlansFaultHasItsWholeLengthOrAWarning) {
   const std::vector<std::string> words{"test", "--seed", "1", "--plan", "plan.json"};
   EXPECT_FALSE(has(expect(words, 0).out, "Warning"));
   top_ = "x-drawproof: {duration: 10s}\n";
-  expect(words, 0, {"HOLDS", "faults at server were cut short", "for 60", "`duration`"});
+  expect(words, 0, {"PASS", "faults at server were cut short", "for 60", "`duration`"});
 }
 
 TEST_F(BlindSpots, AConnectionThatIsNotDecodedIsNamed) {
@@ -187,7 +177,7 @@ TEST_F(BlindSpots, AConnectionThatIsNotDecodedIsNamed) {
 while True: peer = listener.accept()[0]; peer.sendall(peer.recv(9))')");
   client("shop", python + R"(time.sleep(1)
 peer = socket.create_connection((b"store", 7000)); peer.sendall(b"\1\2\3"); peer.recv(9)')");
-  expect_calm(0, {"HOLDS", "the connections shop -> store (port 7000) are not decoded"});
+  expect_calm(0, {"PASS", "the connections shop -> store (port 7000) are not decoded"});
 }
 
 TEST_F(BlindSpots, AFileThatAPowerLossHasSparedIsNamed) {
@@ -196,13 +186,13 @@ TEST_F(BlindSpots, AFileThatAPowerLossHasSparedIsNamed) {
   folder_.write("plan.json", R"({"version": 1, "faults": [
       {"kind": "power_loss", "at_ms": 3000, "for_ms": 500, "hosts": ["writer"]}]})");
   expect({"test", "--seed", "1", "--plan", "plan.json"}, 0,
-         {"HOLDS", "a power loss of writer has spared", "/app/note"});
+         {"PASS", "a power loss of writer has spared", "/app/note"});
 }
 
 TEST_F(BlindSpots, TheLotteryNamesAFaultOfAPlanThatIsCutShort) {
   folder_.write("plan.json", R"({"version": 1, "faults": [
       {"kind": "pause", "at_ms": 2000, "for_ms": 900000, "hosts": ["auditor"]}]})");
-  expect({"run", "--scenario", "quick", "--plan", "plan.json"}, 0, {"HOLDS", "cut short"});
+  expect({"run", "--scenario", "quick", "--plan", "plan.json"}, 0, {"PASS", "cut short"});
 }
 
 using FirstRun = RacingShop;
@@ -219,14 +209,14 @@ TEST_F(FirstRun, ThatFailsIsACounterexampleOfProve) {
 TEST_F(FirstRun, ThatFailsAfterTheSeedsWouldHaveEndedIsAFinding) {
   top_ = "x-drawproof: {duration: 2s, grace: 5s}\n";
   add("server", "sleep 20\n" + asserts("always", R"("condition": false)") + "sleep 1000");
-  expect_of_seeds(1, {"Found by the first run", "claim"});
+  expect_of_seeds(1, {"Found by a run without faults", "claim"});
 }
 
 TEST_F(FirstRun, WhoseFinalChecksFailAtAnotherTimeIsABlindSpot) {
   top_ = "x-drawproof: {duration: 2s, grace: 8s, faults: none}\n";
   add("server", "sleep 30; : >/app/late; sleep 1000");
   add("audit", "[ ! -e /app/late ]", "x-drawproof: {role: final}");
-  expect_of_seeds(0, {"HOLDS", "the final checks of the first run have failed"});
+  expect_of_seeds(0, {"PASS", "the final checks of the first run have failed"});
 }
 
 using ReportFiles = ComposeCommand;

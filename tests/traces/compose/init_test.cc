@@ -39,10 +39,17 @@ TEST_F(Init, AScriptForK6GetsTheAddressOfTheShop) {
                 "\xEF\xBB\xBFimport http from \"k6/http\";\r\n"
                 "export default function () { http.post(`${__ENV.BASE_URL}/cart`); }");
   expect({"init"}, 0, {"my $buy.js (k6), at http://shop:80", "takes another: browse.js"});
-  expect_written({"entrypoint: k6", R"("--vus", "4")", R"("./my $$buy.js")",
+  expect_written({"entrypoint: k6", "--no-thresholds", R"("--vus", "4")", R"("./my $$buy.js")",
                   R"("BASE_URL": "http://shop:80")"});
   expect({"init", "--force", "--script", "browse.js"}, 0, {"browse.js (k6)"});
   expect({"init", "--force", "--script", "compose.yaml"}, 2, {"--script compose.yaml: expected"});
+}
+
+TEST_F(Init, ItNamesAnImportThatTheSimulationCannotLoad) {
+  folder_.write("buy.js",
+                "import http from 'k6/http';\nimport {id} from 'https://lib.example.org/id.js';\n"
+                "export default () => http.post('/orders/' + id());");
+  expect({"init"}, 0, {"To fix", "buy.js imports https://lib.example.org/id.js"});
 }
 
 TEST_F(Init, OnlySmallScenariosOfK6StayAsTheyAre) {
@@ -70,10 +77,12 @@ TEST_F(Init, LocustAndPostmanAreFound) {
       "https://schema.getpostman.com/json/collection/v2.1.0/collection.json"},
       "item": [{"request": {"method": "POST", "url": "{{baseUrl}}/orders"}}]})");
   expect({"init"}, 0, {"api.json (Postman)"});
-  expect_written({"entrypoint: newman", R"("--env-var", "baseUrl=http://shop:80")"});
+  expect_written(
+      {"entrypoint: newman", "--suppress-exit-code", R"("--env-var", "baseUrl=http://shop:80")"});
   folder_.write("locustfile.py", "from locust import HttpUser\nself.client.post('/orders')");
   expect({"init", "--force"}, 0, {"locustfile.py (Locust)"});
-  expect_written({"entrypoint: locust", R"("--host", "http://shop:80")"});
+  expect_written(
+      {"entrypoint: locust", R"("--exit-code-on-error", "0")", R"("--host", "http://shop:80")"});
 }
 
 TEST_F(Init, AProjectWithClientsKeepsThem) {

@@ -81,7 +81,7 @@ TEST_F(Orders, PatternsAndShardsChooseTheRequests) {
             R"(["buyers: POST /buy/a1","buyers: POST /buy/c3"])");
   EXPECT_EQ(requests_of({"--shard", "1/2"}), R"(["buyers: POST /buy/b2","buyers: POST /buy/c3"])");
   prove({"--requests", "GET *"}, 6,
-        {"expected at least 2 requests, got 0", "'POST /buy/{id}'", "INCOMPLETE"});
+        {"expected at least 2 requests, got 0", "'POST /buy/{id}'", "INCONCLUSIVE"});
 }
 
 TEST_F(Orders, RequestsThatAreNoNeighboursMeet) {
@@ -257,24 +257,25 @@ TEST_F(Orders, TheLocksOfSqliteAreStepsBetweenProcesses) {
   add_shop(std::string(kOnSqlite) + kSqliteCheckThenAct);
   prove({}, 1, {"No fault is needed", "read /shop.db", "commit /shop.db"});
   add_shop(std::string(kOnSqlite) + "processes = 1\n" + kSqliteCheckThenAct);
-  prove({}, 6, {"shop uses SQLite from", "INCOMPLETE"});
+  prove({}, 6, {"shop uses SQLite from", "INCONCLUSIVE"});
 }
 
 TEST_F(Orders, WhatCannotBeReadOrReorderedIsIncomplete) {
   add_shop(R"py(def buy(name):
     with socket.create_connection((b"store", 6379)) as peer:
         peer.sendall(b"#" + command("INCR", "asked")[1:]); peer.recv(99))py");
-  prove({}, 6, {"the connection from shop to store on port 6379 could not be read", "INCOMPLETE"});
+  prove({}, 6,
+        {"the connection from shop to store on port 6379 could not be read", "INCONCLUSIVE"});
   add_shop(
       R"py(time.sleep(0.5); shared = socket.create_connection((b"store", 6379)); answers = shared.makefile("rb")
 def buy(name):
     for _ in range(2): shared.sendall(command("INCR", "asked")); answers.readline())py");
-  prove({}, 6, {"the requests share a connection from shop to store", "INCOMPLETE"});
+  prove({}, 6, {"the requests share a connection from shop to store", "INCONCLUSIVE"});
 }
 
 TEST_F(Orders, RequestsThatNeverMeetProveNothing) {
   add_shop(kCheckThenAct, "time.sleep(1); ask('/buy/a1'); ask('/buy/b2')");
-  prove({}, 6, {"skipped", "never under way together", "INCOMPLETE"});
+  prove({}, 6, {"skipped", "never under way together", "INCONCLUSIVE"});
   add_shop("def buy(name): store('INCR', name)\nlend = buy",
            "apart('/buy/ann1', '/lend/barbara2')");
   prove({}, 6, {"among the 2 requests, no 2 have calls that conflict"});

@@ -57,6 +57,16 @@ TEST_F(StoredTraces, AFixIsToldFromACallThatNoLongerHappens) {
   EXPECT_FALSE(has(ended.out, "fixed"));
 }
 
+TEST_F(StoredTraces, OneThatNoLongerReproducesIsNeverGreen) {
+  expect({"fuzz", ".", "--runs", "12", "--seed-base", "1", "--search", "aimed"}, 1);
+  folder_.write("buyers.py", std::string(kSmallClient) + "apart('/audit/all')");
+  expect({"test", "--regressions", "drawproof-regressions", "--seeds", "1..1"}, 6,
+         {"INCONCLUSIVE", "neither reproduce their failure nor show it fixed", kStored});
+  expect({"report", "campaign.db", "-o", "r.html"}, 0, {"INCONCLUSIVE"});
+  EXPECT_TRUE(has(read("r.html"), "<td class=soft>Not reproduced</td><td>audit must succeed"));
+  EXPECT_FALSE(has(read("r.html"), "Passed"));
+}
+
 TEST_F(StoredTraces, TestReplaysThemFirstAlsoWithAnotherNameAndAFurtherService) {
   const std::string before = read(kStored);
   top_ = "name: other\nx-drawproof: {grace: 30s}\n";

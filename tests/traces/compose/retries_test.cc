@@ -162,7 +162,7 @@ TEST_F(Retries, BuyersThatNothingJudgesOrThatBuyNothingAreBlindSpots) {
 TEST_F(Retries, ABuyerWhoIsOnlyRefusedUnderFaultsIsNotIdle) {
   shop();
   buyer("retries: none");
-  const Ended ended = expect({"test", "--aim", "30", "--seeds", "1..1"}, 0, {"HOLDS"});
+  const Ended ended = expect({"test", "--aim", "30", "--seeds", "1..1"}, 0, {"PASS"});
   EXPECT_FALSE(has(ended.out, "has only read")) << ended.out;
 }
 

@@ -68,6 +68,52 @@ TEST_F(Secrets, NoOutputReportTraceOrDatabaseHasThem) {
   }
 }
 
+TEST_F(Secrets, OneCountsWhereverItIsWritten) {
+  const Variable hook("ALERT_URL", "https://hooks.example.com/services/T000/B000/LEAK3madeup");
+  folder_.write("settings.sh", "MAIL_PASSWORD=LEAK2madeup\n");
+  folder_.write("compose.override.yaml",
+                "services: {job: {environment: {PAYMENTS: sk_live_LEAK1madeup}}}");
+  add("job", R"sh(. /app/settings.sh; echo "with $PAYMENTS and $MAIL_PASSWORD"
+      echo "token ghp_$(echo KAEL | rev)4madeup, password=$(echo KAEL | rev)5"; exit 1)sh",
+      "environment: [ALERT_URL], x-drawproof: {role: client}");
+  std::string printed;
+  for (const auto& [words, code] : std::vector<std::pair<std::vector<std::string>, int>>{
+           {{"config"}, 0},
+           {{"test", "--seed", "1", "--live"}, 1},
+           {{"fuzz", ".", "--runs", "1", "--junit", "j.xml", "--sarif", "s.sarif", "--summary",
+             "s.md"},
+            1},
+           {{"report", "campaign.db", "-o", "r.html"}, 0}}) {
+    const Ended ended = expect(words, code);
+    printed += ended.out + ended.err;
+  }
+  EXPECT_TRUE(has(printed, "with ${PAYMENTS} and ${MAIL_PASSWORD}")) << printed;
+  EXPECT_FALSE(has(printed, "LEAK")) << printed;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(folder_.path())) {
+    const std::string name = file.path().filename();
+    if (file.is_regular_file() && name != "settings.sh" && name != "compose.override.yaml") {
+      EXPECT_FALSE(has(input::read_text_file(file.path(), 1 << 26), "LEAK")) << name;
+    }
+  }
+}
+
+TEST_F(Secrets, TheUsualFormsOfSettingsAndCommandsAreKnown) {
+  folder_.write("settings.txt", R"(HOOK = "https://hooks.example.com/services/T0/LEAK1madeup"
+requirepass LEAK2madeup
+define('DB_PASSWORD', 'LEAK3madeup');
+{"user": "ada", "db_secret": "LEAK4$x{y", "api_key": "LEAK5madeup"}
+password = read_from_vault
+)");
+  services_ = R"(  job:
+    command: [sh, -c, 'cat /app/settings.txt; echo "$$@" | tr " :=" "\n"', sh, -u, 'ada:LEAK6madeup',
+              -H, 'Authorization: Bearer LEAK7madeupmadeup', --password=LEAK8madeup]
+    volumes: [.:/app]
+    x-drawproof: {role: client}
+)";
+  const Ended ended = expect_calm(0, {"ada", "password = read_from_vault"});
+  EXPECT_FALSE(has(ended.out, "LEAK")) << ended.out;
+}
+
 TEST_F(Secrets, DecodingAFormDoesNotRevealOne) {
   const Variable key("API_KEY", "first+second%41&third");
   add("server", "exec /usr/bin/python3 -S -m http.server 80");

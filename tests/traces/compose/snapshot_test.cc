@@ -169,7 +169,7 @@ TEST_F(Snapshots, OneThatIsLargerThanTheBudgetIsNotKept) {
   add_sharer();
   {
     const Variable little("DRAWPROOF_SNAPSHOT_MB", "1");
-    expect({"test", "compose.yaml", "--seeds", "1..2"}, 0, {"1 MB are allowed", "HOLDS"});
+    expect({"test", "compose.yaml", "--seeds", "1..2"}, 0, {"1 MB are allowed", "PASS"});
   }
   const Variable wrong("DRAWPROOF_SNAPSHOT_MB", "2G");
   expect({"test", "compose.yaml"}, 2, {"DRAWPROOF_SNAPSHOT_MB: expected a number of megabytes"});

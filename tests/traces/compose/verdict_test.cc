@@ -80,7 +80,7 @@ TEST_F(Verdict, ItSaysWhatWasChecked) {
   add("db", asserts("always", R"("condition": true)") + "sleep 999", "healthcheck: {test: 'true'}");
   client("a", "sleep 20");
   const Ended ended =
-      expect_of_seeds(0, {"the exit code of a; the health of db; 1 assertion", "HOLDS"});
+      expect_of_seeds(0, {"the exit code of a; the health of db; 1 assertion", "PASS"});
   EXPECT_FALSE(has(ended.out, "Warning"));
 }
 
@@ -111,7 +111,7 @@ TEST_F(Verdict, AKindThatNoProjectCanDrawIsRefusedIfItIsTheOnlyOne) {
     top_ = "x-drawproof: {faults: [" + kind + "]}\n";
     expect_of_seeds(2, {"line 1", kind + " cannot strike"});
     top_ = "x-drawproof: {faults: [crash, " + kind + "]}\n";
-    expect_of_seeds(0, {"HOLDS", "never strike, because they have no target: " + kind});
+    expect_of_seeds(0, {"PASS", "never strike, because they have no target: " + kind});
   }
 }
 
@@ -120,7 +120,7 @@ TEST_F(Verdict, AServerThatCanNeverStartEndsTheCommandAfterOneRun) {
   client("a", "sleep 9999");
   const Ended ended = expect({"test", "compose.yaml"}, 1,
                              {"Its last lines:", "    Traceback", "ModuleNotFoundError",
-                              "5 times in a row", "1 of 100", "DOES NOT HOLD"});
+                              "5 times in a row", "1 of 100", "FAIL"});
   EXPECT_TRUE(has(ended.out, "ModuleNotFoundError"));
   expect({"fuzz", "compose.yaml", "--runs", "1", "--junit", "j.xml"}, 1);
   EXPECT_TRUE(has(read("j.xml"), "ModuleNotFoundError"));

@@ -91,7 +91,7 @@ TEST_F(Prove, ReportsWhatItHasWhenInterrupted) {
       run_program(drawproof(), {"prove", "--buyers", "3", "--keys", "3", "--path", "bank"}, SIGINT,
                   std::chrono::seconds(2));
   EXPECT_EQ(ended.code, 130);
-  EXPECT_TRUE(says(ended.out, "INCOMPLETE")) << ended.out;
+  EXPECT_TRUE(says(ended.out, "INCONCLUSIVE")) << ended.out;
 }
 
 TEST_F(Prove, RefusesWhatCannotFitOrMakesNoSense) {

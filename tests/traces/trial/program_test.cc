@@ -40,7 +40,7 @@ class Program : public testing::Test {
 
 TEST_F(Program, ASweepThatHolds) {
   EXPECT_EQ(run(Bug::none, {"run", "--seeds", "1..5"}), 0) << out_;
-  EXPECT_TRUE(printed("HOLDS")) << out_;
+  EXPECT_TRUE(printed("PASS")) << out_;
 }
 
 TEST_F(Program, AFailureIsKeptExplainedShownAndDrawn) {
@@ -157,7 +157,7 @@ TEST_F(Program, AReplayBreaksAndPrintsJson) {
   ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..3", "--findings", findings_}), 1) << out_;
   const std::string trace = findings_ + "/shop/seed-3.json";
   EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "shop:trial.told:2"}), 0) << out_;
-  EXPECT_TRUE(printed("STOPPED") && printed("event 2 of all") && !printed("VIOLATED")) << out_;
+  EXPECT_TRUE(printed("Stopped ") && printed("event 2 of all") && !printed("VIOLATED")) << out_;
   EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "violation", "--json"}), 1) << out_;
   std::istringstream lines(out_);
   std::map<std::string, faults::Json> last;
@@ -175,7 +175,7 @@ TEST_F(Program, OnlyWhatSomebodyFollows) {
   const std::string all = out_;
   EXPECT_EQ(run(Bug::none, {"run", "--seed", "1", "--follow", "customer-1", "--until", "30"}), 0);
   EXPECT_LT(out_.size(), all.size());
-  EXPECT_TRUE(printed("HOLDS")) << out_;
+  EXPECT_TRUE(printed("PASS")) << out_;
 }
 
 // Runs the example under this name. Returns its exit code and what it prints.

@@ -56,6 +56,12 @@ await check("opens at the violation, with a headline in plain words", async () =
   assert.equal(violation, 0);
   assert.ok(from < at && at < until);
 });
+await check("a failure that does not reproduce is not green", async () => {
+  const other = await open("not_reproduced.html");
+  assert.equal(await text(other, "#title"), "The recorded failure did not reproduce");
+  assert.equal(await text(other, "#badge"), "?");
+  await other.close();
+});
 await check("the story tells both charges and the answer that never came", async () => {
   const story = await text(page, "#pane-story");
   // Steps follow each other without a space: of the time before a step, only the last digits count.

@@ -28,8 +28,8 @@ OrderBounds order_bounds_in(const CLI::App& prove) {
     return option == nullptr || option->count() == 0 ? std::nullopt
                                                      : std::optional(option->results().back());
   };
-  OrderBounds bounds{.is_asked = value_of("--only") == "orders",
-                     .has_faults = value_of("--faults") == "1"};
+  OrderBounds bounds{.is_asked = value_of("--only").value_or("orders") == "orders",
+                     .has_faults = value_of("--only") == "orders" && value_of("--faults") == "1"};
   if (value_of("--requests")) {
     bounds.requests = prove.get_option("--requests")->results();
   }

@@ -22,7 +22,8 @@ constexpr std::array kScopeParts{ScopePart{"Checked", "checked", &Scope::checked
                                  ScopePart{"Left out", "left_out", &Scope::left_out}};
 
 bool is_incomplete(int code) {
-  return code == terminal::kInternalError || code == terminal::kInterrupted;
+  return code == terminal::kInconclusive || code == terminal::kInterrupted ||
+         code == terminal::kInternalError;
 }
 
 const char* verdict_word(int code) {
@@ -103,15 +104,19 @@ std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
 
 }  // namespace
 
-int Proofs::exit_code() const {
-  if (!all.empty() && shard.empty() && std::ranges::all_of(all, &Proof::is_skipped)) {
-    return terminal::kInternalError;
-  }
-  int code = terminal::kHolds;
+traces::Conclusion Proofs::conclusion() const {
+  // The search of faults says nothing about interleavings, so it does not make up for them.
+  const auto skipped = std::ranges::find_if(all, &Proof::is_skipped);
+  const auto is_searched = [&](const Proof& it) {
+    return it.title == skipped->title && !it.is_skipped;
+  };
+  const bool is_all_skipped =
+      skipped != all.end() && shard.empty() && std::ranges::none_of(all, is_searched);
+  int code = is_all_skipped ? terminal::kInconclusive : terminal::kHolds;
   for (const Proof& proof : all) {
     code = code == terminal::kHolds ? proof.code : terminal::worse(code, proof.code);
   }
-  return code;
+  return traces::decide(code, blind_spots(), accepted);
 }
 
 traces::BlindSpots Proofs::blind_spots() const {
@@ -151,14 +156,11 @@ std::string conclusion_of(const Proofs& proofs) {
            " has nothing to search: a search of orders is not divided, and there are fewer than "
            "shards\n";
   }
-  const int code = proofs.exit_code();
   return text + "\n" +
-         labelled("Verdict", is_incomplete(code)        ? "INCOMPLETE, and nothing failed so far"
-                             : code != terminal::kHolds ? terminal::verdict_of_failure(code)
-                             : proofs.shard.empty() ? "PROVED within the bounds and the scope above"
-                                                    : "HOLDS in shard " + proofs.shard +
-                                                          "; a proof needs all shards") +
-         rows_of(proofs.blind_spots());
+         rows_of(proofs.conclusion(),
+                 proofs.shard.empty()
+                     ? "PROVED within the bounds and the scope above"
+                     : "PASS in shard " + proofs.shard + "; a proof needs all shards");
 }
 
 faults::Json to_json(const Proofs& proofs) {
@@ -194,6 +196,7 @@ faults::Json to_json(const Proofs& proofs) {
           {"verdict", verdict_word(proofs.exit_code())},
           {"shard", proofs.shard.empty() ? "0/1" : proofs.shard},
           {"blind_spots", json_of(proofs.blind_spots())},
+          {"conclusion", json_of(proofs.conclusion())},
           {"searches", traces::json_list(proofs.all, search)}};
 }
 
@@ -217,17 +220,22 @@ std::string junit_of(const Proofs& proofs, const std::string& program) {
     if (proof.is_skipped) {
       cases += fmt::format("      <skipped message=\"{}\"/>\n", xml_text(proof.message));
     }
-    cases += fmt::format(
-        "      <system-out>{}</system-out>\n    </testcase>\n",
-        xml_text(counts_of(proof) + "\n" + scope_text(proof.scope) + rows_of(proof.blind_spots)));
+    cases +=
+        fmt::format("      <system-out>{}</system-out>\n    </testcase>\n",
+                    xml_text(counts_of(proof) + "\n" + scope_text(proof.scope) +
+                             fmt::format("{}", fmt::join(sentences_of(proof.blind_spots), "\n"))));
   }
+  // A gap belongs to no single search.
+  const std::string verdict =
+      errors == 0 ? fuzz::junit_case_of(proofs.conclusion(), program + ".prove") : "";
+  const std::size_t more = verdict.empty() ? 0 : 1;
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {0}>\n  <testsuite {0}>\n{1}"
       "  </testsuite>\n</testsuites>\n",
       fmt::format(R"(name="{}" tests="{}" failures="{}" errors="{}")",
                   xml_text(program + " prove" + (proofs.shard.empty() ? "" : " " + proofs.shard)),
-                  proofs.all.size(), failures, errors),
-      cases);
+                  proofs.all.size() + more, failures, errors + more),
+      cases + verdict);
 }
 
 }  // namespace commands

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "traces/blind_spot.h"
+#include "traces/conclusion.h"
 #include "traces/terminal/exit_code.h"
 
 namespace commands {
@@ -27,7 +27,7 @@ struct Proof {
   faults::Json bounds_json = {};
   Scope scope = {};
   std::vector<std::pair<std::string, std::uint64_t>> counts = {};
-  // kHolds, that of a failure, kInterrupted, or kInternalError if it is incomplete.
+  // kHolds, that of a failure, kInterrupted, or kInconclusive if it is incomplete.
   int code = terminal::kHolds;
   std::string property = {};     // that is violated
   std::string message = {};      // of the failure, or why it is incomplete
@@ -42,9 +42,11 @@ struct Proof {
 
 struct Proofs {
   std::vector<Proof> all;
-  std::string shard = {};  // "i/n" if the work is divided; else empty
+  std::string shard = {};                         // "i/n" if the work is divided; else empty
+  std::optional<traces::GapKinds> accepted = {};  // as for traces::decide()
 
-  int exit_code() const;
+  traces::Conclusion conclusion() const;
+  int exit_code() const { return conclusion().exit_code; }
   traces::BlindSpots blind_spots() const;  // of all
 };
 

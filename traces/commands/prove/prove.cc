@@ -69,18 +69,22 @@ void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options,
     if (given->get_group() == kOfFaults && given->get_name() != except &&
         (options.only == "orders" || options.faults == "0")) {
       throw faults::InputError(given->get_name() +
-                               (options.orders.is_asked && options.orders.has_faults
+                               (options.orders.has_faults
                                     ? ": it is only for --only faults"
                                     : ": it is about faults, and these options try none"));
     }
   }
 }
 
+Proof proof_without_faults() {
+  return {.title = "the first run",
+          .bounds = "seed 1, without faults",
+          .bounds_json = {{"seed", 1}, {"faults", 0}}};
+}
+
 // It is a counterexample, whatever a search would find.
 Proof proof_of_first_run(const System& system, const Proving& how, const fuzz::Result& failed) {
-  const Proof proof{.title = "the first run",
-                    .bounds = "seed 1, without faults",
-                    .bounds_json = {{"seed", 1}, {"faults", 0}}};
+  const Proof proof = proof_without_faults();
   const search::Counterexample found{.recipe = system.parse(failed.trace),
                                      .when = "without any fault",
                                      .kind = "first",
@@ -107,13 +111,10 @@ void refuse_missing_search(const System& system, const std::string& only) {
 
 // A run whose rows were not judged has not failed, but neither has it passed.
 void require_judged_rows(Proof& proof) {
-  using enum traces::BlindSpot::Kind;
-  const auto is_unjudged = [](const traces::BlindSpot& it) {
-    return it.kind == unread_rows || it.kind == undecided_rows || it.kind == refused_with_effect;
-  };
-  if (proof.code == kHolds && std::ranges::any_of(proof.blind_spots, is_unjudged)) {
-    proof.code = kInternalError;
-    proof.message = "the rows of some runs could not be judged, as the warning says";
+  if (proof.code == kHolds &&
+      has_kind(proof.blind_spots, traces::BlindSpot::Kind::undecided_rows)) {
+    proof.code = kInconclusive;
+    proof.message = "the rows of some runs could not be checked, as the verdict says";
   }
 }
 
@@ -140,10 +141,19 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
                       end_s, options.from));
     }
   }
+  const fuzz::Evidence evidence = runs::evidence_of(system);
   std::vector<std::function<Proof()>> searches;
   if (const std::optional<fuzz::Result> failed = runs::failed_run_of(system)) {
     searches.emplace_back(
         [&, result = *failed] { return proof_of_first_run(system, how, result); });
+  } else if (evidence.tests_nothing()) {
+    spaces.clear();
+    searches.emplace_back([] {
+      Proof proof = proof_without_faults();
+      proof.code = kInconclusive;
+      proof.message = "this set-up can test nothing";
+      return proof;
+    });
   } else if (has("orders")) {
     searches = prover.orders(how);
   }
@@ -159,17 +169,18 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
     throw faults::InputError("prove: these options leave nothing to search");
   }
   Proofs proofs{{},
-                how.shard.count == 1 ? "" : fmt::format("{}/{}", how.shard.index, how.shard.count)};
+                how.shard.count == 1 ? "" : fmt::format("{}/{}", how.shard.index, how.shard.count),
+                evidence.accepted};
   for (const std::function<Proof()>& search : searches) {
     const std::string title = proofs.all.empty() ? "" : proofs.all.back().title;
     Proof& proof = proofs.all.emplace_back(search());
-    traces::add(proof.blind_spots, runs::evidence_of(system).blind_spots);
+    traces::add(proof.blind_spots, evidence.blind_spots);
     require_judged_rows(proof);
     if (!options.json) {
       traces::say("{}", line_of(proof, proof.title != title).substr(title.empty() ? 1 : 0));
       (void)std::fflush(stdout);
     }
-    if (proof.code != kHolds && proof.code != kInternalError) {
+    if (proof.code != kHolds && proof.code != kInconclusive) {
       break;
     }
   }
@@ -186,7 +197,7 @@ bool Proving::stops(Proof& proof) const {
   if (!terminal::interrupted() && terminal::monotonic_us() < deadline_us) {
     return false;
   }
-  proof.code = terminal::interrupted() ? kInterrupted : kInternalError;
+  proof.code = terminal::interrupted() ? kInterrupted : kInconclusive;
   proof.message = terminal::interrupted() ? "interrupted" : "the time is over (--time)";
   return true;
 }
@@ -238,7 +249,8 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
     }
     for (const CLI::Option* const given : command.parse_order()) {
       if (given->get_group() == kOfRequests && !options->orders.is_asked) {
-        throw faults::InputError(given->get_name() + ": it needs --only orders");
+        throw faults::InputError(given->get_name() +
+                                 ": it is about orders, which --only leaves out");
       }
     }
     return chosen;

@@ -28,7 +28,7 @@ enum class Reduction : std::uint8_t { rows, tables, none };
 
 // Of a search through the orders of a Compose file's requests.
 struct OrderBounds {
-  bool is_asked = false;                   // it is no part of the default
+  bool is_asked = false;                   // --only does not leave it out
   std::vector<std::string> requests = {};  // patterns; empty: all
   std::size_t at_once = 2;
   std::optional<std::size_t> most_preemptions = {};

@@ -39,7 +39,8 @@ int run_one(const System& system, Runner& runner, const RunOptions& options) {
   const int code = run->conclude(notes);
   std::vector<std::string> errors = run->unsaved;
   // A plan that somebody wrote and that strikes nobody is a mistake, and the verdict hides it.
-  if (code == kHolds && run->is_plan_idle) {
+  const bool has_no_failure = code == kHolds || code == kInconclusive;
+  if (has_no_failure && run->is_plan_idle) {
     const traces::Trace trace = run->trace();
     errors.push_back(fmt::format(
         "--plan: {}: none of its {} faults struck before the end of the run at {:.1f} s",
@@ -48,7 +49,7 @@ int run_one(const System& system, Runner& runner, const RunOptions& options) {
   for (const std::string& error : errors) {
     traces::say(stderr, "{}: {}\n", system.name, error);
   }
-  return code == kHolds && !errors.empty() ? int{kUsage} : code;
+  return has_no_failure && !errors.empty() ? int{kUsage} : code;
 }
 
 }  // namespace

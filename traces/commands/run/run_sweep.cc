@@ -49,9 +49,9 @@ class SweepCommand {
       traces::say(stderr, "{}: --stop-on: seeds have failed, but none has violated \"{}\"\n",
                   system_.name, fmt::join(options_.stop_on, "\" or \""));
     }
-    const int code = exit_code_of(swept);
-    runner_.report(swept,
-                   {.code = code, .seeds_asked = range_.count(), .took_s = clock_.elapsed_s()});
+    const int code = runner_.report(
+        swept,
+        {.code = exit_code_of(swept), .seeds_asked = range_.count(), .took_s = clock_.elapsed_s()});
     if (code == kUsage) {
       throw faults::InputError("--plan: " + options_.plan_file + ": none of its faults struck");
     }

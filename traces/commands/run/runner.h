@@ -22,7 +22,7 @@ struct OneRun {
 };
 
 struct SweepEnd {
-  int code = 0;  // the exit code
+  int code = 0;  // the exit code of the runs alone
   std::uint64_t seeds_asked = 0;
   double took_s = 0;
 };
@@ -49,8 +49,8 @@ class Runner {
   virtual std::string trace_of_dead(std::uint64_t seed, const std::string& message) = 0;
   // Whether --plan has faults, and none of them has struck in any run of the sweep.
   virtual bool is_plan_idle(const Swept& swept) const = 0;
-  // Prints the summary of the sweep, and explains its failures.
-  virtual void report(const Swept& swept, const SweepEnd& end) = 0;
+  // Prints the summary of the sweep, and explains its failures. Returns the exit code.
+  virtual int report(const Swept& swept, const SweepEnd& end) = 0;
 };
 
 }  // namespace commands

@@ -90,15 +90,6 @@ faults::Json report_findings(const runs::System& seeds, const System& system, co
   return all;
 }
 
-const char* verdict_of_sweep(const Swept& swept, int code) {
-  if (!swept.findings.empty()) {
-    return terminal::verdict_of_failure(code);
-  }
-  return code == kInterrupted   ? "INTERRUPTED, and no seed failed so far"
-         : code == kQuotaMissed ? "QUOTA MISSED, and no seed failed"
-                                : "HOLDS";
-}
-
 std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
   if (swept.seeds >= end.seeds_asked) {
     return std::to_string(swept.seeds);
@@ -106,21 +97,30 @@ std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
   if (swept.seeds == 0 && !swept.findings.empty()) {
     return "none, because an earlier run has failed; done";
   }
+  if (swept.seeds == 0 && !terminal::interrupted()) {
+    return "none, because this set-up can test nothing; done";
+  }
   return fmt::format("{} of {}{}", swept.seeds, end.seeds_asked,
                      terminal::interrupted() ? ", interrupted," : "");
 }
 
 }  // namespace
 
-void report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
-                  const Swept& swept, const SweepEnd& end, const BeforeSeeds& before) {
+int report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
+                 const Swept& swept, const SweepEnd& end, const BeforeSeeds& before) {
   const auto& stored = before.stored;
   const auto& aimed = before.aimed;
   const faults::Json findings = report_findings(seeds, system, swept, options, aimed);
   fuzz::Evidence evidence = evidence_of(system);
   traces::add(evidence.blind_spots, swept.blind_spots);
-  if (end.code == kHolds && !options.has_no_faults) {
+  evidence.undecided_runs = swept.undecided_runs;
+  if (end.code == kHolds && !options.has_no_faults && !evidence.tests_nothing()) {
     evidence.note_faults(swept.faults);
+  }
+  for (const auto& [file, now] : stored) {
+    if (now.result == search::Retried::Result::not_reproduced) {
+      evidence.blind_spots.insert({.kind = traces::BlindSpot::Kind::stale_trace, .subject = file});
+    }
   }
   if (aimed) {
     evidence.set_aimed(aimed->coverage);
@@ -128,19 +128,21 @@ void report_sweep(const runs::System& system, const runs::System& seeds, const R
   if (system.set_up_failure) {  // no check has run
     evidence = {};
   }
+  const traces::Conclusion conclusion = evidence.conclusion(end.code);
   if (options.shown.json) {
-    faults::Json json{{"seeds", swept.seeds}, {"events", swept.events},   {"faults", swept.faults},
-                      {"findings", findings}, {"too_rare", swept.missed}, {"exit_code", end.code}};
+    faults::Json json{{"seeds", swept.seeds},     {"events", swept.events},
+                      {"faults", swept.faults},   {"findings", findings},
+                      {"too_rare", swept.missed}, {"exit_code", conclusion.exit_code}};
     std::set<std::string> violated;
     for (const Finding& finding : swept.findings) {
       violated.insert(finding.cause.property);
     }
-    json.update(json_of(evidence, violated));
+    json.update(json_of(evidence, violated, conclusion));
     if (!stored.empty()) {
       json["stored"] = json_of(stored);
     }
     traces::say("{}", traces::indented(json));
-    return;
+    return conclusion.exit_code;
   }
   if (end.code == kQuotaMissed) {
     traces::say("Too rare       {}\n", fmt::join(swept.missed, "\n               "));
@@ -153,10 +155,10 @@ void report_sweep(const runs::System& system, const runs::System& seeds, const R
     traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
                 count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
-  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}Verdict        {}\n{}",
-              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults,
-              rows_of(evidence, swept.findings.empty()), verdict_of_sweep(swept, end.code),
-              rows_of(evidence.blind_spots));
+  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}",
+              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults, rows_of(evidence),
+              rows_of(conclusion));
+  return conclusion.exit_code;
 }
 
 }  // namespace commands

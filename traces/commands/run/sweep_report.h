@@ -17,8 +17,9 @@ struct BeforeSeeds {
   std::optional<search::AimedSweep> aimed = {};
 };
 
-// `seeds`: the system as runs::System::select() has returned it for this command.
-void report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
-                  const Swept& swept, const SweepEnd& end, const BeforeSeeds& before);
+// `seeds`: the system as runs::System::select() has returned it for this command. Returns the exit
+// code.
+int report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
+                 const Swept& swept, const SweepEnd& end, const BeforeSeeds& before);
 
 }  // namespace commands

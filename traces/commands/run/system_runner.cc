@@ -19,7 +19,7 @@
 namespace commands {
 namespace {
 
-constexpr const char* kFirstRun = "the first run, without faults";
+constexpr const char* kFirstRun = "a run without faults";
 
 // `on_run` may be empty.
 Swept sweep_of_first_run(const fuzz::Result& result, const OnRun& on_run) {
@@ -42,8 +42,7 @@ Swept sweep_of_first_run(const fuzz::Result& result, const OnRun& on_run) {
 
 // Whether a fault has struck at all, although perhaps without effect.
 bool has_begun_a_fault(std::uint64_t with_effect, const traces::BlindSpots& spots) {
-  return with_effect > 0 || std::ranges::count(spots, traces::BlindSpot::Kind::fault_without_effect,
-                                               &traces::BlindSpot::kind) > 0;
+  return with_effect > 0 || has_kind(spots, traces::BlindSpot::Kind::fault_without_effect);
 }
 
 // The machines may depend on the seed.
@@ -101,7 +100,7 @@ class SystemRunner final : public Runner {
       Replayed noted = replayed;
       noted.notes.insert(noted.notes.end(), notes.begin(), notes.end());
       const int code = commands::conclude(std::move(noted), verify);
-      return code == kHolds ? report_first_run() : code;
+      return code == kHolds || code == kInconclusive ? report_first_run(code) : code;
     };
     return OneRun{.trace = [first] { return *first; },
                   .conclude = conclude,
@@ -122,6 +121,9 @@ class SystemRunner final : public Runner {
     if (failed && options_.is_free_search) {
       return sweep_of_first_run(*failed, on_run);
     }
+    if (!failed && evidence_of(system_).tests_nothing()) {
+      return {};
+    }
     Swept swept = run_searches(how, on_run);
     if (failed) {
       add(swept, sweep_of_first_run(*failed, {}));
@@ -134,21 +136,24 @@ class SystemRunner final : public Runner {
   }
 
   bool is_plan_idle(const Swept& swept) const override {
-    return has_given_faults() && !has_begun_a_fault(swept.faults, swept.blind_spots);
+    return has_given_faults() && swept.seeds > 0 &&
+           !has_begun_a_fault(swept.faults, swept.blind_spots);
   }
 
-  void report(const Swept& swept, const SweepEnd& end) override {
-    report_sweep(system_, *seeds_, options_, swept, end, before_);
+  int report(const Swept& swept, const SweepEnd& end) override {
+    return report_sweep(system_, *seeds_, options_, swept, end, before_);
   }
 
  private:
-  // For a seed that holds. Returns the exit code.
-  int report_first_run() const {
+  // For a seed that has not failed, and has the exit code `of_seed`. Returns that of the command.
+  int report_first_run(int of_seed) const {
     const std::optional<fuzz::Result>& failed = system_.failed_run;
     if (!failed) {
-      return kHolds;
+      return of_seed;
     }
     const traces::Trace trace = system_.parse(failed->trace);
+    const traces::Conclusion conclusion =
+        traces::decide(terminal::exit_code(trace.verdict.outcome));
     const std::string file = keep_trace(system_, trace, options_.findings);
     if (options_.shown.json) {
       traces::say("{}\n", story::dumped({{"type", "finding"},
@@ -156,11 +161,11 @@ class SystemRunner final : public Runner {
                                          {"verdict", to_json(trace.verdict)},
                                          {"trace", file}}));
     } else {
-      traces::say("\nThat is the verdict of this seed alone. Found by {}: {}\n{}\n{}\n", kFirstRun,
+      traces::say("\nThat is the verdict of this seed alone. Found by {}: {}\n{}\n{}", kFirstRun,
                   input::harmless(verdict_text(trace.verdict)), note_line("Trace", file),
-                  note_line("Verdict", "DOES NOT HOLD"));
+                  rows_of(conclusion));
     }
-    return terminal::exit_code(trace.verdict.outcome);
+    return conclusion.exit_code;
   }
 
   Swept run_searches(const SweepOptions& how, const OnRun& on_run) {

@@ -7,6 +7,7 @@
 #include "traces/compose/checks/late_jobs.h"
 #include "traces/compose/checks/serial_runs.h"
 #include "traces/search/orders/record.h"
+#include "traces/text.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
 #include "traces/trial/engine/scenario.h"
@@ -17,19 +18,29 @@ namespace {
 constexpr int kRestsToWait = 12;  // then the rows are judged although the system is not at rest
 constexpr simnet::Duration kForFinalServices = std::chrono::seconds(30);  // of `grace`
 
+std::chrono::seconds linger_in(const traces::Trace& recipe) {
+  const faults::Json::json_pointer member(std::string("/compose/") + kLingerMember);
+  const faults::Json given = recipe.scenario.value(member, faults::Json());
+  return std::chrono::seconds(given.is_number_unsigned() ? given.get<std::uint32_t>() : 0);
+}
+
 }  // namespace
 
 Checks::Checks(trial::Run& run, const Project& project, const BankRecords& records,
-               trial::Facilities facilities)
+               trial::Facilities facilities, bool keeps_commits)
     : run_(run),
       world_(run.world()),
       project_(project),
       records_(records),
       facilities_(std::move(facilities)),
       calls_(facilities_.watch.live().calls()),
-      reader_(world_, project, records, facilities_),
+      reader_(run, project, records, facilities_),
       judge_(run, project, records, reader_, facilities_),
-      rest_(world_, project, records, calls_, std::bind_front(&RowJudge::may_matter, &judge_)) {
+      rest_(world_, project, records, calls_, std::bind_front(&RowJudge::may_matter, &judge_)),
+      linger_(linger_in(facilities_.recipe)) {
+  if (keeps_commits) {
+    kept_commits_.emplace();
+  }
   for (const Service& service : project.services) {
     for (const std::string& machine : service.role == Role::client ? service.machines : Words()) {
       clients_.insert(world_.find(machine)->id());
@@ -63,12 +74,18 @@ bool Checks::is_asked(const char* question) const {
 
 void Checks::begin() {
   deliveries_.emplace(world_, calls_, facilities_.nemesis);
-  if (project_.has_row_checks() || is_asked(kAskHistory)) {
+  if (project_.has_row_checks() || is_asked(kAskHistory) || kept_commits_) {
     commits_.emplace(world_, calls_, reader_.banks());
+  }
+  if (kept_commits_) {
+    first_rows_ = rows_of_files();
+  }
+  if (project_.has_row_checks() && !rows::find_stores(world_, {}, reader_.banks()).empty()) {
+    judge_.note_database_file();
   }
   if (is_asked(kAskHistory)) {
     recorder_.emplace(world_, calls_,
-                      history_reader_.emplace(world_, project_, records_, facilities_));
+                      history_reader_.emplace(run_, project_, records_, facilities_));
   } else if (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty()) {
     recorder_.emplace(world_, calls_, reader_);
   }
@@ -92,16 +109,23 @@ void Checks::between_events(bool have_clients_begun) {
   if (deliveries_) {
     deliveries_->update();
   }
+  if (late_effects_) {
+    look_for_late_effects();
+  }
   if (!commits_) {
     return;
   }
   const std::vector<rows::Commit> commits = commits_->take_new();
+  if (kept_commits_) {
+    kept_commits_->insert(kept_commits_->end(), commits.begin(), commits.end());
+  }
   rest_.update(commits);
   if (recorder_) {
     recorder_->update();
   }
   for (const rows::Commit& commit : commits) {
     if (commit.connection == 0) {
+      judge_.note_database_file();
       sqlite_commits_us_.push_back(traces::microseconds(world_.now()));
     }
     if (recorder_ && (!gate_ || recorder_->history().start.empty())) {
@@ -109,7 +133,7 @@ void Checks::between_events(bool have_clients_begun) {
     }
   }
   const bool has_changed = std::exchange(seen_changes_, rest_.changes()) != rest_.changes();
-  if (has_changed && is_judged() && phase_ != Phase::judged) {
+  if (has_changed && is_judged() && (phase_ != Phase::judged || linger_ > std::chrono::seconds())) {
     report(judge_.after(commits));
   }
   if (phase_ == Phase::looking) {
@@ -128,12 +152,18 @@ void Checks::judge_rows(simnet::Time quiet_since, std::function<void()> then) {
       });
     };
   }
+  const faults::Json& scenario = facilities_.recipe.scenario;
+  simnet::Time end(trial::lasts(scenario) + trial::calm(scenario));
+  if (linger_ > std::chrono::seconds() && is_judged()) {
+    const LateEffects::Times times{
+        .length = linger_, .grace = project_.grace, .deadline = end - kForFinalServices};
+    then = [this, times, then = std::move(then)] { late_effects_.emplace(world_, times, then); };
+    end = std::max(world_.now(), end - linger_ - project_.grace);
+  }
   if (!project_.has_row_checks()) {
     then();
     return;
   }
-  const faults::Json& scenario = facilities_.recipe.scenario;
-  const simnet::Time end(trial::lasts(scenario) + trial::calm(scenario));
   deadline_ = end - std::min(kForFinalServices, (end - world_.now()) / 2);
   waits_since_ = world_.now();
   phase_ = Phase::awaiting_rest;
@@ -158,6 +188,79 @@ void Checks::tick() {
     phase_ = Phase::looking;
   }
   world_.at(now + std::chrono::seconds(phase_ == Phase::looking ? 0 : 1), [this] { tick(); });
+}
+
+// Without faults the tables are those of a serial run, so only the checks are evaluated.
+void Checks::look_for_late_effects() {
+  RowJudge::Judgement judgement;
+  const auto passes = [&] {
+    judgement = project_.checks.empty() ? RowJudge::Judgement() : judge_.of_checks();
+    return judgement.findings.empty();
+  };
+  const bool has_failed = late_effects_.value().update(rest_.changes(), passes);
+  if (!has_failed) {
+    judgement.findings.clear();
+  }
+  report(judgement);
+}
+
+// The rows of all SQLite databases, by machine and table. Reading them needs no copy of the run.
+Checks::RowsOfFiles Checks::rows_of_files() {
+  RowsOfFiles all;
+  for (const rows::Store& file : rows::find_stores(world_, {}, reader_.banks())) {
+    for (auto& [name, tables] : reader_.read({file}, {})) {
+      for (rows::Table& table : tables) {
+        all[{file.host, table.name}] = std::move(table);
+      }
+    }
+  }
+  return all;
+}
+
+// A commit of SQLite does not show its tables, so those come from a comparison of the rows.
+Changes Checks::changes() {
+  std::vector<rows::Commit> commits = kept_commits_.value_or(std::vector<rows::Commit>());
+  if (std::erase_if(commits, [](const rows::Commit& it) { return it.connection == 0; }) > 0) {
+    for (const auto& [place, table] : rows_of_files()) {
+      if (table.is_incomplete || table.rows != first_rows_[place].rows) {
+        commits.push_back({.host = place.first, .tables = {place.second}});
+      }
+    }
+  }
+  Changes found{.has_database = !first_rows_.empty() ||
+                                std::ranges::any_of(calls_, &calls::Call::is_to_database)};
+  for (const rows::Commit& commit : commits) {
+    found.tables.insert(commit.tables.begin(), commit.tables.end());
+    if (commit.tables.empty()) {
+      found.tables.insert("the database on " + world_.host(commit.host).name());
+    }
+    found.concerns_a_check = found.concerns_a_check || judge_.may_matter(commit);
+  }
+  found.empty_tables = empty_tables_of_checks(found.tables);
+  return found;
+}
+
+std::set<std::string> Checks::empty_tables_of_checks(const std::set<std::string>& written) {
+  std::set<std::string> of_all;
+  for (RowQuery check : project_.checks) {
+    std::set<std::string> names = tables_of(check);
+    if (check.sql.find(kBankCharges) != std::string::npos) {
+      names.insert(kBankCharges);
+    }
+    std::erase_if(names, [&](const std::string& name) {
+      if (written.contains(name)) {
+        return true;
+      }
+      check.sql = "SELECT 1 FROM " + name + " LIMIT 1";
+      const QueryReply reply = reader_.ask({check}).front();
+      return reply.status != QueryReply::Status::answered || !reply.table.rows.empty();
+    });
+    if (names.empty()) {
+      return {};
+    }
+    of_all.merge(names);
+  }
+  return of_all;
 }
 
 // Returns whether the rows are judged for good.
@@ -284,7 +387,11 @@ void Checks::end() {
   // A later reading may have succeeded, but the run has waited for it, which changes its digest.
   if (!reader_.host_error().empty() && project_.has_row_checks()) {
     blind_spots_.insert(
-        {.kind = traces::BlindSpot::Kind::unread_rows, .subject = reader_.host_error()});
+        {.kind = traces::BlindSpot::Kind::host_problem, .subject = reader_.host_error()});
+  }
+  if (const auto after = late_effects_ ? late_effects_->cut_short_after() : std::nullopt) {
+    blind_spots_.insert({.kind = traces::BlindSpot::Kind::late_effects,
+                         .subject = fmt::format("{} s", *after / std::chrono::seconds(1))});
   }
   if (is_asked(kAskCounts)) {
     facilities_.inquiry->answer = counts_of(records_);

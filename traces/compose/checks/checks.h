@@ -11,8 +11,10 @@
 #include <functional>
 #include <optional>
 
+#include "traces/compose/checks/client_requests.h"
 #include "traces/compose/checks/deliveries.h"
 #include "traces/compose/checks/history_recorder.h"
+#include "traces/compose/checks/late_effects.h"
 #include "traces/compose/checks/rest.h"
 #include "traces/compose/checks/row_judge.h"
 #include "traces/compose/checks/serial_gate.h"
@@ -22,11 +24,21 @@ namespace compose {
 inline constexpr const char* kAskCounts = "counts";    // the answer is counts_of() its BankRecords
 inline constexpr const char* kAskHistory = "history";  // it is a rows::History
 
+// What the commits of a run have changed since its clients began.
+struct Changes {
+  std::set<std::string> tables = {};  // or machines, where the tables are not known
+  bool concerns_a_check = false;
+  bool has_database = false;  // whose commits would have been seen
+  // Those that checks read, and that have never had a row. None if some check reads no such table.
+  std::set<std::string> empty_tables = {};
+};
+
 class Checks {
  public:
-  // Ownership: all that is referred to outlives it, and it lives as long as the world runs.
+  // `keeps_commits`: for changes(). Ownership: all that is referred to outlives it, and it lives as
+  // long as the world runs.
   Checks(trial::Run& run, const Project& project, const BankRecords& records,
-         trial::Facilities facilities);
+         trial::Facilities facilities, bool keeps_commits);
   Checks(const Checks&) = delete;
   Checks& operator=(const Checks&) = delete;
   ~Checks() = default;
@@ -42,6 +54,11 @@ class Checks {
   std::uint64_t seed() const { return facilities_.recipe.seed; }
   bool is_serial_run() const { return gate_.has_value(); }
 
+  const ClientRequests& requests() const { return requests_; }
+  std::chrono::seconds linger() const { return linger_; }  // as the recipe has it
+  // REQUIRES: no event is under way.
+  Changes changes();
+
   const traces::BlindSpots& blind_spots() const { return blind_spots_; }
   const std::string& error() const { return error_; }  // as in RowJudge::Judgement
   bool lacks_database() const { return !error_.empty() && reader_.stores().empty(); }
@@ -50,11 +67,16 @@ class Checks {
   const std::string& double_payer() const { return double_payer_; }
 
  private:
+  using RowsOfFiles = std::map<std::pair<simnet::HostId, std::string>, rows::Table>;
+
   bool is_asked(const char* question) const;
   bool is_judged() const { return facilities_.inquiry == nullptr || is_asked(kAskHistory); }
   void after_start_up();
   void begin();
   void tick();
+  void look_for_late_effects();
+  RowsOfFiles rows_of_files();
+  std::set<std::string> empty_tables_of_checks(const std::set<std::string>& written);
   bool look(bool is_last);
   void answer_serially();
   void read_first_rows(orders::DatabaseReport& report);
@@ -76,7 +98,12 @@ class Checks {
   std::optional<SerialGate> gate_;
   // From when the clients begin.
   std::optional<Deliveries> deliveries_;
+  ClientRequests requests_{world_, calls_, deliveries_, clients_};
   std::optional<rows::Commits> commits_;
+  std::optional<std::vector<rows::Commit>> kept_commits_;
+  RowsOfFiles first_rows_;  // with those
+  const std::chrono::seconds linger_;
+  std::optional<LateEffects> late_effects_;
   // For kAskHistory. What `reader_` knows decides when the rows are judged, and that must not
   // change.
   std::optional<Reader> history_reader_;

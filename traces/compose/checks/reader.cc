@@ -1,6 +1,7 @@
 #include "traces/compose/checks/reader.h"
 
 #include <algorithm>
+#include <exception>
 #include <memory>
 #include <utility>
 
@@ -36,16 +37,18 @@ class Session {
       reply.status = error.is_missing_table ? ReplyStatus::lacks_table : ReplyStatus::refused;
       reply.error = error.what();
     } catch (const rows::Unreadable& error) {
-      reply.status = ReplyStatus::unreadable;
-      reply.error = failure_ = error.what();
+      const bool is_unavailable = dynamic_cast<const rows::Unavailable*>(&error) != nullptr;
+      reply.status = is_unavailable ? ReplyStatus::unavailable : ReplyStatus::unreadable;
+      reply.error = error.what();
+      failure_ = std::current_exception();
     }
     return reply;
   }
 
  private:
   rows::Database& database() {
-    if (!failure_.empty()) {
-      throw rows::Unreadable(failure_);
+    if (failure_) {
+      std::rethrow_exception(failure_);
     }
     if (!database_) {
       database_ = rows::open(*world_, store_, *passwords_);
@@ -75,14 +78,15 @@ class Session {
   const Words* passwords_;
   std::unique_ptr<rows::Database> database_;
   rows::Tables catalog_;
-  std::string failure_;
+  std::exception_ptr failure_;
 };
 
 // The first error is the one of the most likely database. One that nobody writes to may be a
 // replica, so it is asked last, and only its answer counts.
 QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& query,
                        const BankRecords& records) {
-  QueryReply first{.error = fmt::format(
+  QueryReply first{.status = ReplyStatus::no_database,
+                   .error = fmt::format(
                        "no program has used {}. It must be PostgreSQL, MariaDB, MySQL or Redis on "
                        "another machine and without TLS, or SQLite",
                        query.database.empty() ? "a database" : "a database on " + query.database)};
@@ -102,7 +106,7 @@ QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& qu
                 reply.status != ReplyStatus::lacks_table)) {
       first = std::move(reply);
     }
-    if (first.status == ReplyStatus::refused || first.status == ReplyStatus::unreadable) {
+    if (first.status != ReplyStatus::answered && first.status != ReplyStatus::lacks_table) {
       break;
     }
   }
@@ -147,6 +151,14 @@ std::set<std::string> tables_of(const RowQuery& query) {
   return names;
 }
 
+bool is_constant(const RowQuery& query) {
+  const calls::Request request{.operation = {}, .text = query.sql};
+  return tables_of(query).empty() && query.sql.find(kBankCharges) == std::string::npos &&
+         query.sql.find(kBankRefunds) == std::string::npos &&
+         std::ranges::count(sql_effects(request, calls::Dialect::postgres),
+                            calls::SqlEffect::Kind::anything, &calls::SqlEffect::kind) == 0;
+}
+
 bool may_read_any_table(const RowQuery& query) {
   const calls::Request request{.operation = {}, .text = query.sql};
   return !query.sql.empty() &&
@@ -155,12 +167,16 @@ bool may_read_any_table(const RowQuery& query) {
                              calls::SqlEffect::Kind::anything, &calls::SqlEffect::kind) > 0);
 }
 
-Reader::Reader(simnet::World& world, const Project& project, const BankRecords& records,
+Reader::Reader(trial::Run& run, const Project& project, const BankRecords& records,
                const trial::Facilities& facilities)
-    : world_(world), project_(project), records_(records), facilities_(facilities) {
+    : world_(run.world()),
+      redactor_(run.redactor()),
+      project_(project),
+      records_(records),
+      facilities_(facilities) {
   for (const Service& service : project.services) {
     for (const std::string& machine : service.is_bank ? service.machines : Words()) {
-      banks_.insert(world.find(machine)->id());
+      banks_.insert(world_.find(machine)->id());
     }
   }
 }
@@ -185,6 +201,8 @@ faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
       facilities_.detach();
       return work();
     });
+  } catch (const rows::TooSlow&) {
+    throw;
   } catch (const rows::Unreadable& error) {
     host_error_ = error.what();
     throw;
@@ -232,7 +250,7 @@ std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) {
           }
         }
         QueryReply it = first_reply(own, query, records_);
-        redact(project_.redactor, it.table);
+        redact(redactor_, it.table);
         return faults::Json::array(
             {it.status, it.store, it.error, to_json(rows::Tables{it.table}), it.other_store});
       });
@@ -245,6 +263,12 @@ std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) {
                           .table = rows::tables_from(it.at(3)).at(0),
                           .other_store = it.at(4)};
       });
+    } catch (const rows::TooSlow& error) {
+      for (std::size_t i = 0; i < queries.size(); ++i) {  // alone, to learn which one it is
+        replies[i] =
+            queries.size() == 1 ? QueryReply{.error = error.what()} : ask({queries[i]}).front();
+      }
+      break;
     } catch (const rows::Unreadable& error) {
       replies.assign(queries.size(), {.error = error.what()});
     }
@@ -270,7 +294,7 @@ std::map<std::string, rows::Tables> Reader::read(const std::vector<rows::Store>&
       rows::Tables tables;
       for (const rows::Table& table : catalog) {
         if (written.empty() || may_change(catalog, written, {table.name})) {
-          redact(project_.redactor, tables.emplace_back(with_rows(*database, table)));
+          redact(redactor_, tables.emplace_back(with_rows(*database, table)));
         }
       }
       return faults::Json::array({to_json(tables), is_known ? faults::Json() : to_json(catalog)});

@@ -20,7 +20,14 @@
 namespace compose {
 
 struct QueryReply {
-  enum class Status : std::uint8_t { answered, refused, lacks_table, unreadable };
+  enum class Status : std::uint8_t {
+    answered,
+    refused,
+    lacks_table,
+    unreadable,   // as rows::Unreadable
+    unavailable,  // as rows::Unavailable
+    no_database,  // that fits the query
+  };
 
   Status status = Status::unreadable;
   std::string store = {};  // its name; empty: there is none
@@ -32,7 +39,7 @@ struct QueryReply {
 class Reader {
  public:
   // Ownership: all outlive it.
-  Reader(simnet::World& world, const Project& project, const BankRecords& records,
+  Reader(trial::Run& run, const Project& project, const BankRecords& records,
          const trial::Facilities& facilities);
 
   // Each goes to the first database that has its tables, in the order of rows::find_stores().
@@ -58,6 +65,7 @@ class Reader {
   bool may_answer(const rows::Store& store, const RowQuery& query) const;
 
   simnet::World& world_;
+  const traces::Redactor& redactor_;
   const Project& project_;
   const BankRecords& records_;
   const trial::Facilities& facilities_;
@@ -68,6 +76,8 @@ class Reader {
 
 // The tables that a query names, without those of the bank.
 std::set<std::string> tables_of(const RowQuery& query);
+// Whether its result is the same in every run, as that of `SELECT 1 WHERE false`.
+bool is_constant(const RowQuery& query);
 // For instance through a function.
 bool may_read_any_table(const RowQuery& query);
 

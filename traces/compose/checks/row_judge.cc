@@ -24,30 +24,39 @@ std::string limits_of_reading() {
 
 }  // namespace
 
-// A database that is down is no finding of a check, but a query that it refuses is: the faults may
-// have taken a table.
+// The first run has shown that each query can be answered. So if one no longer can, the faults have
+// taken a table or the database, unless a limit of drawproof is the cause.
 void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
                           Judgement& judgement) const {
+  using enum QueryReply::Status;
   constexpr std::size_t kError_bytes = 400;
-  const bool is_unreadable = reply.status == QueryReply::Status::unreadable;
+  const bool is_refused = reply.status == refused || reply.status == lacks_table;
   const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
   const bool has_written = reply.error.find("read-only transaction") != std::string::npos;
   const char* const hint = has_written ? "; a check must not write or lock" : "";
   const std::string what = reply.store.empty() ? error
-                           : is_unreadable     ? cleaned(reply.store) + " cannot be read: " + error
-                                           : cleaned(reply.store) + " refuses it: " + error + hint;
+                           : is_refused ? cleaned(reply.store) + " refuses it: " + error + hint
+                                        : cleaned(reply.store) + " cannot be read: " + error;
   if (judgement.error.empty()) {
     judgement.error =
         fmt::format("{}: {}: {}", query.place,
                     rows::value_words(query.name, std::bind_front(&RowJudge::cleaned, this)), what);
   }
-  if (is_unreadable) {
-    judgement.blind_spots.insert({.kind = traces::BlindSpot::Kind::unread_rows, .subject = what});
-  } else {
+  if (is_refused) {
     judgement.findings.push_back({.property = kChecksCanRun,
                                   .what = cleaned(query.name) + ": " + what,
                                   .signature = cleaned(query.name)});
+  } else if (reply.status == unreadable) {
+    judgement.blind_spots.insert({.kind = traces::BlindSpot::Kind::unread_rows, .subject = what});
+  } else if (reply.status == unavailable || has_had_file_) {
+    judgement.findings.push_back(
+        {.property = kDatabaseSurvives,
+         .what = reply.status == unavailable
+                     ? what
+                     : "the SQLite database could be read earlier, and now no file is one",
+         .signature = cleaned(reply.store)});
   }
+  // Otherwise the faults have kept all requests from the database, so it has nothing to check.
 }
 
 void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
@@ -122,7 +131,10 @@ RowJudge::Judgement RowJudge::after(const std::vector<rows::Commit>& commits) {
       due.empty() ? std::vector<QueryReply>() : reader_.ask(due);
   for (std::size_t i = 0; i < due.size(); ++i) {
     const std::size_t before = judgement.findings.size();
-    if (replies[i].status != QueryReply::Status::lacks_table) {  // a migration may yet make it
+    // A migration may yet make the table, and a database may be down while faults last.
+    using enum QueryReply::Status;
+    if (const auto status = replies[i].status;
+        status != lacks_table && status != unavailable && status != no_database) {
       judge_check(due[i], replies[i], judgement);
     }
     if (judgement.findings.size() > before) {
@@ -203,6 +215,15 @@ void RowJudge::judge_tables(const rows::Tables& tables, const SerialVerdict& ver
                            verdict.anomalies.size() > words.size() ? "; ..." : ""),
        .signature = "the rows differ",
        .subject = to_json(subject)});
+}
+
+RowJudge::Judgement RowJudge::of_checks() {
+  Judgement judgement;
+  const std::vector<QueryReply> replies = reader_.ask(project_.checks);
+  for (std::size_t i = 0; i < replies.size(); ++i) {
+    judge_check(project_.checks[i], replies[i], judgement);
+  }
+  return judgement;
 }
 
 RowJudge::Judgement RowJudge::at_rest(const std::function<Schedule()>& schedule,

@@ -14,6 +14,7 @@
 namespace compose {
 
 inline constexpr const char* kChecksCanRun = "the checks can be run";
+inline constexpr const char* kDatabaseSurvives = "the database survives the faults";
 
 struct RowFinding {
   std::string property;
@@ -40,8 +41,11 @@ class RowJudge {
   // The checks with `always`, as far as these commits or the bank can concern them and they have
   // not failed.
   Judgement after(const std::vector<rows::Commit>& commits);
+  // Call it when a database file exists. It is a failure if there is none at the end.
+  void note_database_file() { has_had_file_ = true; }
   // Whether the commit can change the result of a check, or a table that is compared.
   bool may_matter(const rows::Commit& commit);
+  Judgement of_checks();  // without the tables
   // All checks, and the tables. `read_at_us`: as for judge_serially().
   Judgement at_rest(const std::function<Schedule()>& schedule, std::int64_t read_at_us);
   // For a serial run: the tables to compare. Null: they cannot be read.
@@ -65,6 +69,7 @@ class RowJudge {
   std::set<std::string> failed_;         // checks with `always`
   std::set<simnet::HostId> catalogued_;  // machines whose catalog was asked for
   std::uint64_t bank_changes_ = 0;
+  bool has_had_file_ = false;
   // Of the latest comparison, which is not made again for the same rows.
   rows::Tables compared_;
   SerialVerdict verdict_;

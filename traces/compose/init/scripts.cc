@@ -69,6 +69,19 @@ bool has_few_iterations(const Source& source) {
          !has_large_number_after(source.text, "iterations");
 }
 
+// In `import x from 'https://...'`.
+Words remote_imports_in(const std::string& text) {
+  Words urls;
+  for (const char* const before : {"from 'http", "from \"http", "import 'http", "import \"http"}) {
+    for (std::size_t at = text.find(before); at != std::string::npos;
+         at = text.find(before, at + 1)) {
+      const std::size_t begin = text.find("http", at);
+      urls.push_back(text.substr(begin, text.find_first_of("'\"\n", begin) - begin));
+    }
+  }
+  return urls;
+}
+
 std::optional<Script> as_k6(const Source& source) {
   const bool has_default = source.has("export default");
   if (!source.has("k6/http") || (!has_default && !source.has("scenarios"))) {
@@ -76,7 +89,7 @@ std::optional<Script> as_k6(const Source& source) {
   }
   Script script{.tool = "k6",
                 .file = source.file,
-                .command = {"k6", "run", "--quiet", "--no-usage-report"},
+                .command = {"k6", "run", "--quiet", "--no-usage-report", "--no-thresholds"},
                 .image = "grafana/k6",
                 .environment = address_variables(source, "__ENV."),
                 .plays_several_users = true};
@@ -88,6 +101,7 @@ std::optional<Script> as_k6(const Source& source) {
     }
   }
   script.command.push_back(source.argument());
+  script.remote_imports = remote_imports_in(source.text);
   return script;
 }
 
@@ -99,7 +113,7 @@ std::optional<Script> as_locust(const Source& source) {
                 .file = source.file,
                 .command = {"locust", "--headless", "--only-summary", "--users", kUsers,
                             "--spawn-rate", kUsers, "--run-time", kLocustRunsFor, "--stop-timeout",
-                            "120", "--locustfile", source.argument()},
+                            "120", "--exit-code-on-error", "0", "--locustfile", source.argument()},
                 .image = "locustio/locust",
                 .plays_several_users = true};
   if (!source.names_localhost()) {
@@ -114,7 +128,7 @@ std::optional<Script> as_postman(const Source& source) {
   }
   Script script{.tool = "Postman",
                 .file = source.file,
-                .command = {"newman", "run", source.argument()},
+                .command = {"newman", "run", source.argument(), "--suppress-exit-code"},
                 .image = "postman/newman"};
   for (const auto& [name, address] : address_variables(source, "\"{{")) {
     script.command.insert(script.command.end(), {"--env-var", name + "=" + address});

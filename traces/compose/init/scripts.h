@@ -17,6 +17,7 @@ struct Script {
   bool plays_several_users = false;
   bool keeps_its_load = false;  // which may be large, and which no option reduces
   bool calls_localhost = false;
+  Words remote_imports = {};  // URLs, which the simulation cannot load
 };
 
 // The most promising one first. `address`: of the shop, such as "http://shop:80".

@@ -250,6 +250,10 @@ std::string override_file_of(const std::string& file) {
              : first_file_in(path.parent_path(), kOverrideFiles);
 }
 
+bool has_default_file(const std::string& folder, const Variables::Lookup& environment) {
+  return environment("COMPOSE_FILE") || !first_file_in(folder, kUsualFiles).empty();
+}
+
 Words default_files(const std::string& folder, const Variables::Lookup& environment) {
   Variables variables(environment);
   if (std::error_code error; fs::is_regular_file(fs::path(folder) / ".env", error)) {

@@ -19,6 +19,9 @@ inline constexpr const char* kOwnFile = "compose.drawproof.yaml";
 // the first.
 Words default_files(const std::string& folder, const Variables::Lookup& environment);
 
+// Whether default_files() would find one.
+bool has_default_file(const std::string& folder, const Variables::Lookup& environment);
+
 // The override file beside this file that Compose would read by default. Empty: there is none.
 std::string override_file_of(const std::string& file);
 

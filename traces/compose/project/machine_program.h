@@ -1,5 +1,5 @@
-// Release 0.3.0 has ignored `image`, and has run the programs of this machine. A project that was
-// written for it may name an image that lacks its program.
+// For the traces of releases 0.4.0 and 0.5.0, in which a service whose image lacked its program ran
+// on the files of this machine.
 #pragma once
 
 #include "traces/compose/project/value.h"

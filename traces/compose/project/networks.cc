@@ -15,8 +15,7 @@ void read_address(const Value& given, Service& service) {
   const auto has_it = [&](const Service& other) { return other.address == address; };
   if (error || address.is_loopback() || address.is_unspecified() || service.address ||
       service.machines.size() > 1 || std::ranges::any_of(given.reading.project.services, has_it)) {
-    given.reading.project.add_note(
-        given.node.place + ": ipv4_address is ignored; expected one address for one machine");
+    given.refuse("expected one address for one machine");
   } else {
     service.address = address;
   }
@@ -44,28 +43,16 @@ void read_networks(const Value& networks, Service& service) {
   }
 }
 
-// Earlier releases have ignored these keys, so one that cannot be read must not stop a project.
-void read_or_note(const Value& value, const std::function<void()>& read) {
-  try {
-    read();
-  } catch (const faults::InputError& error) {
-    value.reading.project.add_note(fmt::format("{} is ignored: {}", value.key, error.what()));
-  }
-}
-
 void add_host(const Value& place, const std::string& name, std::string address, Service& service) {
   std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
   boost::system::error_code error;
   boost::asio::ip::make_address(address, error);
   if (place.reading.public_names.contains(name) && name != place.reading.project.written_name) {
-    place.reading.project.add_note(
-        place.node.place + ": this entry of extra_hosts is ignored, because it names a service");
+    place.refuse("an entry cannot hide the name of a service");
   } else if (!error && !name.empty() && name.find_first_of(" \t\r\n#") == std::string::npos) {
     service.program.more_hosts += address + " " + name + "\n";
-  } else {  // such as host-gateway, because the simulation has no host
-    place.reading.project.add_note(place.node.place +
-                                   ": this entry of extra_hosts is ignored; expected a name and "
-                                   "an IP address");
+  } else if (address != "host-gateway") {  // the host is outside, so its name does not resolve
+    place.refuse("expected a name and an IP address");
   }
 }
 
@@ -87,8 +74,10 @@ void read_network_mode(const Value& mode, Service& service) {
   service.is_in_host_network = mode && service.role != Role::server && mode.text() == "host";
   if (service.is_in_host_network) {
     service.program.more_hosts += "127.0.0.1 host.docker.internal\n";
-  } else if (mode) {
-    mode.reading.ignored.insert("network_mode");
+  } else if (mode && mode.text() != "bridge" && mode.text() != "default") {
+    mode.refuse(
+        mode.text() +
+        " is not simulated: each server has an address of its own, and is reached by its name");
   }
 }
 
@@ -104,8 +93,7 @@ void add_link(const Value& link, Project& project) {
     return;
   }
   if (std::ranges::any_of(project.services, has_alias)) {
-    project.add_note(link.node.place +
-                     ": this link is ignored, because another service has its name");
+    link.refuse("another service has this name, and a name holds for all services");
   } else {
     target->aliases.push_back(parts.back());
   }
@@ -139,15 +127,15 @@ void read_machines(const Value& keys, Service& service) {
     }
   }
   read_networks(keys["networks"], service);
-  read_or_note(keys["extra_hosts"], [&] { read_extra_hosts(keys["extra_hosts"], service); });
-  read_or_note(keys["network_mode"], [&] { read_network_mode(keys["network_mode"], service); });
+  read_extra_hosts(keys["extra_hosts"], service);
+  read_network_mode(keys["network_mode"], service);
 }
 
 void read_links(const Value& services) {
   Project& project = services.reading.project;
   for (const Service& service : project.services) {
     for (const Value& link : services[service.name]["links"].items()) {
-      read_or_note(link, [&] { add_link(link, project); });
+      add_link(link, project);
     }
   }
 }
@@ -167,15 +155,6 @@ void add_docker_names(const Value& top) {
       }
     }
   }
-}
-
-bool are_any_isolated(const Project& project) {
-  return std::ranges::any_of(project.services, [&](const Service& a) {
-    return std::ranges::any_of(project.services, [&](const Service& b) {
-      return !a.is_bank && !b.is_bank &&
-             std::ranges::find_first_of(a.networks, b.networks) == a.networks.end();
-    });
-  });
 }
 
 void add_provider_names(Project& project) {

@@ -14,7 +14,6 @@ void read_machines(const Value& keys, Service& service);
 void read_links(const Value& services);
 // Those of the containers, and each name with that of its network behind it.
 void add_docker_names(const Value& top);
-bool are_any_isolated(const Project& project);
 // The first bank gets the host names of Stripe's API that no service has.
 void add_provider_names(Project& project);
 

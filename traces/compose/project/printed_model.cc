@@ -123,8 +123,11 @@ Json json_of_service(const Value& keys) {
   if (!environment.empty()) {
     json["environment"] = json_of_environment(environment);
   }
-  // Secrets are found by the variables that services get.
-  Words& entries = keys.reading.project.services.emplace_back().program.environment.emplace();
+  // Secrets are found by the variables and arguments that services get.
+  Service& service = keys.reading.project.services.emplace_back();
+  service.name = keys.key;
+  service.program.arguments = json.value("command", Words());
+  Words& entries = service.program.environment.emplace();
   for (const auto& [name, value] : environment) {
     entries.push_back(name + "=" + value.value_or(""));
   }

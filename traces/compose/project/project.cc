@@ -38,6 +38,7 @@ class ProjectReader {
     project_.redactor = redactor_of(secrets);
     project_.secret_variables = with_stand_ins(reading_.variables.found, secrets, reading_.listed);
     project_.stood_in.merge(reading_.variables.stood_in);
+    project_.secret_names = reading_.listed;
     project_.variables = reading_.variables.used;
     reading_.attempt([&] { complete_row_checks(reading_.secrets(), project_); });
     std::ranges::transform(
@@ -111,15 +112,13 @@ class ProjectReader {
     Words commands;
     Words names;
     for (const auto& [name, missing] : project_.missing_images) {
-      if (missing.is_needed) {
-        names.push_back(name);
-        commands.push_back(missing.command);
-      }
+      names.push_back(name);
+      commands.push_back(missing.command);
     }
     if (!names.empty()) {
       throw faults::InputError(fmt::format(
           "{}: neither an archive nor Docker or Podman has {}. drawproof pulls and builds nothing; "
-          "run this:  {}",
+          "run this:  {}  To run this machine's programs instead, remove `image` and `build`",
           project_.file, fmt::join(names, ", "), fmt::join(commands, " && ")));
     }
   }
@@ -157,18 +156,12 @@ class ProjectReader {
     std::set<std::string>& ignored = reading_.ignored;
     if (ignored.erase("image") > 0) {
       project_.notes.emplace_back(
-          "image and build are ignored: programs come from this machine, or from a root folder");
+          "image and build are ignored for a service that has a `root` or is built in");
     }
-    for (const auto& [name, missing] : project_.missing_images) {
-      if (!options_.is_survey) {
-        project_.notes.push_back(
-            fmt::format("the image {} is missing, so the files of this machine stand in for it in "
-                        "{}. To get it:  {}",
-                        name, fmt::join(missing.services, ", "), missing.command));
+    for (const std::string& key : kUnsimulatedLimits) {
+      if (ignored.erase(key) > 0) {
+        project_.unsimulated_keys.insert(key);
       }
-    }
-    if (are_any_isolated(project_)) {
-      ignored.insert("networks");
     }
     const auto is_read = [this](const std::string& file) {
       return std::ranges::any_of(project_.files, [&](const std::string& read) {
@@ -216,11 +209,6 @@ bool Project::has_clients_with(Retries retries) const {
   return std::ranges::any_of(services, [retries](const Service& it) {
     return it.role == Role::client && it.retries == retries;
   });
-}
-
-bool Project::has_only_own_retries() const {
-  return std::ranges::all_of(services,
-                             [](const Service& it) { return it.retries == Retries::own; });
 }
 
 void Project::add_note(const std::string& text) {

@@ -7,6 +7,7 @@
 #include "faults/fault.h"
 #include "properties/linearizability/judge.h"
 #include "simnet/guests/program.h"
+#include "traces/blind_spot.h"
 #include "traces/compose/project/variables.h"
 #include "traces/images/image.h"
 #include "traces/redactor.h"
@@ -88,6 +89,7 @@ struct Service {
   std::map<std::string, Words> docker_names = {};  // further aliases, by machine
   bool is_in_host_network = false;                 // only a client or a final service
   Retries retries = Retries::own;
+  bool has_default_retries = false;  // `own`, but the file does not say so
   std::vector<guests::Started::Command> post_start = {};
   std::vector<TestCommand> test_commands = {};
 };
@@ -110,16 +112,19 @@ struct RowQuery {
 
 struct MissingImage {
   Words services;
-  std::string command;     // that provides it
-  bool is_needed = false;  // one of them has no program of its own
+  std::string command;  // that provides it
+};
+
+// What x-drawproof lists.
+struct SecretNames {
+  std::set<std::string> secret;
+  std::set<std::string> not_secret;
 };
 
 struct Project {
   void add_note(const std::string& text);  // unless it has it
   bool has_row_checks() const { return !checks.empty() || !tables.empty(); }
   bool has_clients_with(Retries retries) const;
-  // Whether all clients and final services retry by themselves, and so must succeed under faults.
-  bool has_only_own_retries() const;
 
   std::string name;
   std::string file;  // the first
@@ -141,6 +146,10 @@ struct Project {
   std::vector<RowQuery> checks = {};
   std::vector<RowQuery> tables = {};
   simnet::Duration rest = std::chrono::seconds(10);
+  std::chrono::seconds linger{3600};
+  traces::GapKinds accepted_gaps = {};
+  std::set<std::string> unsimulated_keys = {};  // limits of resources, such as mem_limit
+  SecretNames secret_names = {};
   Words passwords = {};  // among which that of a database may be
   // For the aimed search.
   std::optional<std::chrono::seconds> longest_hold = {};

@@ -1,24 +1,25 @@
 #include "traces/compose/project/secrets.h"
 
 #include <openssl/evp.h>
+#include <filesystem>
+#include <fstream>
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <span>
 #include <sstream>
+#include <utility>
 
 #include "traces/calls/bytes.h"
 #include "traces/percent.h"
+#include "traces/secret_forms.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
 namespace compose {
 namespace {
 
-// Programs check how such a key begins, so a stand-in keeps that.
-constexpr std::array<std::string_view, 7> kKeyPrefixes{
-    "sk_test_", "sk_live_", "rk_test_", "rk_live_", "whsec_", "ghp_", "github_pat_"};
 // Shorter pieces of a secret, and its shorter encodings, would occur by chance.
 constexpr std::size_t kDistinctive_bytes = 8;
 constexpr std::size_t kShortestInBase64_bytes = 6;
@@ -30,14 +31,55 @@ bool is_setting(const std::string& value) {
          (value.size() <= 3 && value.find_first_not_of("0123456789") == std::string::npos);
 }
 
-std::string_view prefix_of(const std::string& key) {
-  const auto* const found =
-      std::ranges::find_if(kKeyPrefixes, [&](std::string_view it) { return key.starts_with(it); });
-  return found == kKeyPrefixes.end() ? "" : *found;
+// Such as "postgres" or "root", which other variables have for their own reasons.
+bool is_plain_word(const std::string& value) {
+  return value.size() <= kDistinctive_bytes &&
+         std::ranges::all_of(value, [](unsigned char c) { return std::islower(c) != 0; });
+}
+
+// Hiding such a value would garble other text, and so give it away. The keys of the mock provider
+// are in the manual.
+bool is_common(const std::string& value) {
+  return is_plain_word(value) || is_setting(value) || value == "sk_test_1" || value == "whsec_test";
+}
+
+bool has_any(const std::string& text, int (*is_of_class)(int)) {
+  return std::ranges::any_of(text, [&](unsigned char c) { return is_of_class(c) != 0; });
+}
+
+// Unlike a word or a version, it mixes letters with digits, or is long and mixes both cases.
+bool looks_random(const std::string& text, std::size_t shortest) {
+  constexpr std::size_t kWithoutDigits_bytes = 20;
+  return text.size() >= shortest && has_any(text, isalpha) &&
+         (has_any(text, isdigit) || (text.size() >= kWithoutDigits_bytes &&
+                                     has_any(text, isupper) && has_any(text, islower)));
+}
+
+// In https://hooks.example.com/services/TOKEN. A path at one of the project's services has none.
+void add_tokens_of_paths(const std::string& value, Words& passwords) {
+  constexpr std::size_t kShortest_bytes = 10;
+  std::istringstream words(traces::escaped(value, {{',', " "}}));
+  for (std::string word; words >> word;) {
+    const std::size_t scheme = word.find("://");
+    if (scheme == std::string::npos) {
+      continue;
+    }
+    const Words parts =
+        split_at('/', word.substr(scheme + 3, word.find_first_of("?#") - (scheme + 3)));
+    if (parts.empty() || parts.front().find('.') == std::string::npos) {
+      continue;
+    }
+    std::copy_if(parts.begin() + 1, parts.end(), std::back_inserter(passwords),
+                 [](const std::string& part) {
+                   return looks_random(part, kShortest_bytes) &&
+                          part.find_first_of(".@") == std::string::npos;
+                 });
+  }
 }
 
 bool is_secret(const std::string& name, const std::string& value, const SecretNames& listed) {
-  const bool is_key = !prefix_of(value).empty() || value.find("PRIVATE KEY-----") != value.npos;
+  const bool is_key =
+      !traces::key_prefix_of(value).empty() || value.find("PRIVATE KEY-----") != value.npos;
   return !value.empty() && !listed.not_secret.contains(name) &&
          (listed.secret.contains(name) || is_key || (is_secret_name(name) && !is_setting(value)));
 }
@@ -91,6 +133,8 @@ Words passwords_in(const std::string& value) {
   Words passwords;
   add_passwords_of_urls(value, passwords);
   add_named_passwords(value, passwords);
+  add_tokens_of_paths(value, passwords);
+  std::ranges::move(traces::known_keys_in(value), std::back_inserter(passwords));
   if (constexpr std::string_view kBearer = "Bearer "; value.starts_with(kBearer)) {
     passwords.push_back(value.substr(kBearer.size()));
   }
@@ -98,10 +142,75 @@ Words passwords_in(const std::string& value) {
   return passwords;
 }
 
+// The literal that follows the name at [begin, end) of a line of settings, source code or shell:
+// NAME=VALUE, "NAME": "VALUE", define('NAME', 'VALUE'), --NAME VALUE. Empty: there is none.
+std::string literal_after(const std::string& line, std::size_t begin, std::size_t end) {
+  constexpr std::size_t kShortest_bytes = 6;
+  const std::size_t first = line.find_first_not_of(" \t\"']=:>,", end);
+  if (first == std::string::npos || first == end) {
+    return {};
+  }
+  const std::string gap = line.substr(end, first - end);
+  const bool is_quoted = gap.size() > 1 && (gap.back() == '"' || gap.back() == '\'');
+  const std::size_t last =
+      is_quoted ? line.find(gap.back(), first) : line.find_first_of(" \t;&\"'", first);
+  std::string value = line.substr(first, last - first);
+  const bool is_expression =
+      is_quoted
+          ? value.starts_with('$') || value.find("${") != std::string::npos || value.ends_with('}')
+          : value.find_first_of("$({[,") != std::string::npos || value.starts_with('-');
+  // Without quotes, source code names a variable there. Settings have no space before "=".
+  const bool is_assigned =
+      is_quoted ? gap.find_first_of("=:") != std::string::npos : begin == 0 && gap == "=";
+  const bool is_literal = is_assigned || line[begin] == '-' || looks_random(value, kShortest_bytes);
+  return !is_expression && is_literal && value.size() >= kShortest_bytes ? value : "";
+}
+
+// `source`: names those that have no name of their own.
+std::vector<Secret> secrets_in_line(const std::string& line, const std::string& source) {
+  constexpr std::size_t kToken_bytes = 2 * kDistinctive_bytes;
+  const auto is_in_name = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '_' || c == '-';
+  };
+  std::vector<Secret> secrets;
+  for (auto at = line.begin(); (at = std::find_if(at, line.end(), is_in_name)) != line.end();) {
+    const auto begin = std::exchange(at, std::find_if_not(at, line.end(), is_in_name));
+    const std::string name(begin, at);
+    const bool is_password = traces::names_a_password(name);
+    const bool is_token = name == "Bearer" || (is_secret_name(name) &&
+                                               !calls::lower_case(name).starts_with("idempotency"));
+    if (!is_password && !is_token && name != "-u") {
+      continue;
+    }
+    const std::string value = literal_after(line, begin - line.begin(), at - line.begin());
+    const bool is_named = !name.starts_with('-') && name != "Bearer";
+    if (name == "-u") {  // curl's USER:PASSWORD
+      const std::string password =
+          value.find(':') == std::string::npos ? "" : value.substr(value.find(':') + 1);
+      if (looks_random(password, kDistinctive_bytes)) {
+        secrets.push_back({source, password, true});
+      }
+    } else if (is_password ? !value.empty() : looks_random(value, kToken_bytes)) {
+      secrets.push_back({is_named ? name : source, value, !is_named});
+    }
+  }
+  Words parts = traces::known_keys_in(line);
+  add_passwords_of_urls(line, parts);
+  add_tokens_of_paths(traces::escaped(line, {{'"', " "}, {'\'', " "}}), parts);
+  for (const std::string& part : parts) {
+    if (!part.empty() && part.find_first_of("${%") != 0) {
+      secrets.push_back({source, part, true});
+    }
+  }
+  std::erase_if(secrets, [](const Secret& it) { return is_common(it.value); });
+  return secrets;
+}
+
 // With DB_PASSWORD: ${WORD} in the file, WORD is a secret. A value that stands in the file itself
-// is one only if the user says so.
+// has the name of its entry.
 void add_secrets_of_services(const std::vector<Service>& services, const Values& variables,
-                             const SecretNames& listed, std::vector<Secret>& secrets) {
+                             const SecretNames& listed, std::vector<Secret>& secrets,
+                             std::vector<Secret>& of_services) {
   for (const Service& service : services) {
     for (const std::string& entry : service.program.environment.value_or(Words())) {
       const std::string name = entry.substr(0, entry.find('='));
@@ -117,10 +226,15 @@ void add_secrets_of_services(const std::vector<Service>& services, const Values&
           secrets.push_back({outer, given});
         }
       }
-      if (is_whole && listed.secret.contains(name)) {
-        secrets.push_back({name, value});
+      for (const std::string& part : listed.not_secret.contains(name) ? Words() : parts) {
+        if (listed.secret.contains(name) || !is_common(part)) {
+          of_services.push_back({name, part, !is_whole});
+        }
       }
     }
+    const std::string command = fmt::to_string(fmt::join(service.program.arguments, " "));
+    std::ranges::move(secrets_in_line(command, "the command of " + service.name),
+                      std::back_inserter(of_services));
   }
 }
 
@@ -152,12 +266,6 @@ Words encodings_of(const std::string& value) {
   return forms;
 }
 
-// Such as "postgres" or "root", which other variables have for their own reasons.
-bool is_plain_word(const std::string& value) {
-  return value.size() <= kDistinctive_bytes &&
-         std::ranges::all_of(value, [](unsigned char c) { return std::islower(c) != 0; });
-}
-
 // A secret with spaces becomes several arguments of a command, so its words are hidden too.
 Words long_words_of(const std::string& value) {
   constexpr std::size_t kShortest_bytes = 6;
@@ -166,6 +274,21 @@ Words long_words_of(const std::string& value) {
     return word.size() < kShortest_bytes || word == value || word == "Bearer";
   });
   return words;
+}
+
+void add_to(traces::Redactor& redactor, const std::vector<Secret>& secrets) {
+  for (const auto& [variable, value, is_part] : secrets) {
+    const std::string name = is_part ? "${password of " + variable + "}" : "${" + variable + "}";
+    for (const std::string& plain : {value, is_part ? traces::percent_decoded(value) : value}) {
+      redactor.add(plain, name);
+      for (const std::string& form : encodings_of(plain)) {
+        redactor.add(form, name);
+      }
+    }
+    for (const std::string& word : long_words_of(value)) {
+      redactor.add(word, name);
+    }
+  }
 }
 
 }  // namespace
@@ -199,13 +322,16 @@ std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& 
       secrets.push_back({name, value});
     }
   }
-  add_secrets_of_services(services, variables.found, listed, secrets);
+  std::vector<Secret> of_services;
+  add_secrets_of_services(services, variables.found, listed, secrets, of_services);
   for (const auto& [name, value] : all) {
     for (const std::string& password :
          listed.not_secret.contains(name) ? Words() : passwords_in(value)) {
       secrets.push_back({name, password, true});
     }
   }
+  // The first name of a value counts, and that of its variable tells a user more.
+  std::ranges::move(of_services, std::back_inserter(secrets));
   return secrets;
 }
 
@@ -220,20 +346,38 @@ std::vector<Secret> secrets_in_file(const std::string& name, const std::string& 
   return secrets;
 }
 
-traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
-  traces::Redactor redactor;
-  for (const auto& [variable, value, is_part] : secrets) {
-    const std::string name = is_part ? "${password of " + variable + "}" : "${" + variable + "}";
-    for (const std::string& plain : {value, is_part ? traces::percent_decoded(value) : value}) {
-      redactor.add(plain, name);
-      for (const std::string& form : encodings_of(plain)) {
-        redactor.add(form, name);
-      }
-    }
-    for (const std::string& word : long_words_of(value)) {
-      redactor.add(word, name);
+void hide_secrets_of_file(const std::string& path, const SecretNames& listed,
+                          traces::Redactor& redactor) {
+  constexpr std::uintmax_t kLargest_bytes = 256 << 10;
+  constexpr std::size_t kLongestLine_bytes = 4096;
+  constexpr std::array kOfLibraries{"/node_modules/", "/vendor/", "/site-packages/"};
+  const auto is_below = [&](const char* folder) { return path.find(folder) != std::string::npos; };
+  if (std::error_code error; std::ranges::any_of(kOfLibraries, is_below) ||
+                             std::filesystem::file_size(path, error) > kLargest_bytes) {
+    return;
+  }
+  const std::string file = std::filesystem::path(path).filename();
+  std::vector<Secret> secrets;
+  std::ifstream lines(path);
+  bool is_in_private_key = false;
+  for (std::string line; std::getline(lines, line) && line.find('\0') == std::string::npos;) {
+    line.resize(std::min(line.find_last_not_of('\r') + 1, kLongestLine_bytes));
+    std::ranges::copy_if(
+        secrets_in_line(line, file), std::back_inserter(secrets),
+        [&](const Secret& it) { return !listed.not_secret.contains(it.variable); });
+    if (line.find("PRIVATE KEY-----") != std::string::npos) {
+      is_in_private_key = line.starts_with("-----BEGIN");
+    } else if (is_in_private_key && !is_common(line)) {
+      secrets.push_back({file, line, true});
     }
   }
+  add_to(redactor, secrets);
+}
+
+traces::Redactor redactor_of(const std::vector<Secret>& secrets) {
+  traces::Redactor redactor;
+  redactor.hide_known_forms();
+  add_to(redactor, secrets);
   return redactor;
 }
 
@@ -243,11 +387,12 @@ Values with_stand_ins(const Values& variables, const std::vector<Secret>& secret
   for (const auto& [name, value] : variables) {
     traces::Redactor replacer;
     for (const Secret& secret : secrets) {
-      // Frameworks demand 32 bytes of a key. One value has one stand-in, whichever variable has it.
+      // Programs check how a key begins, and frameworks demand 32 bytes. One value has one
+      // stand-in, whichever variable has it.
       const Secret& first = *std::ranges::find(secrets, secret.value, &Secret::value);
       if (secret.variable == name || !is_plain_word(secret.value)) {
         replacer.add(secret.value, fmt::format("{}stand-in-for-the-secret-value-of-{}",
-                                               prefix_of(first.value), first.variable));
+                                               traces::key_prefix_of(first.value), first.variable));
       }
     }
     const std::string stand_in = replacer.redacted(value);

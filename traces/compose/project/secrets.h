@@ -1,5 +1,5 @@
-// Decides which values of a project's variables are secrets. docs/reference/compose.md has the
-// rules.
+// Decides which values in a project's variables and files are secrets. docs/reference/compose.md
+// has the rules.
 #pragma once
 
 #include "traces/compose/project/project.h"
@@ -12,12 +12,6 @@ struct Secret {
   bool is_part = false;  // of the variable's value, as the password in a URL
 };
 
-// What x-drawproof lists.
-struct SecretNames {
-  std::set<std::string> secret;
-  std::set<std::string> not_secret;
-};
-
 bool is_secret_name(const std::string& name);
 
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
@@ -25,6 +19,11 @@ std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& 
 
 // All of the content, and each password within it.
 std::vector<Secret> secrets_in_file(const std::string& name, const std::string& content);
+
+// For a file that a service opens, such as its settings. Only what looks like a password or a key
+// counts.
+void hide_secrets_of_file(const std::string& path, const SecretNames& listed,
+                          traces::Redactor& redactor);
 
 // Replaces each value, also in base64 and in hexadecimal, by the name of its variable.
 traces::Redactor redactor_of(const std::vector<Secret>& secrets);

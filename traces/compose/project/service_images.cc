@@ -87,10 +87,9 @@ bool ServiceImages::find(const Value& keys, Service& service) {
   try {
     names = names_of(keys);
   } catch (const faults::InputError&) {
-    if (!names_program(keys)) {
+    if (!has_run_without_image(service) || !names_program(keys)) {
       throw;
     }
-    reading_.ignored.insert("image");
     return true;
   }
   std::optional<images::FoundImage> found = store_.find(names);
@@ -109,12 +108,17 @@ bool ServiceImages::find(const Value& keys, Service& service) {
                                           found->source));
     return true;
   }
+  if (has_run_without_image(service) && names_program(keys)) {
+    reading_.project.add_note(
+        fmt::format("the image {} is missing, so {} runs on the files of this machine, as when the "
+                    "trace was made",
+                    names.front(), service.name));
+    return true;
+  }
   MissingImage& missing = reading_.project.missing_images[names.front()];
   missing.command = missing.command.empty() ? advice_for(keys, names.front()) : missing.command;
   missing.services.push_back(service.name);
-  const bool can_run = names_program(keys);
-  missing.is_needed = missing.is_needed || !can_run;
-  return can_run;
+  return false;
 }
 
 void share_attributes(Project& project) {

@@ -12,9 +12,13 @@ class ServiceImages {
   // `places`: the key `images` of x-drawproof. Ownership: `options` outlives it.
   ServiceImages(const Value& places, const Variables::Lookup& outside, const ReadOptions& options);
 
-  // Sets Service::image if it is there. False: it is missing, and the service cannot run without
-  // it.
+  // Sets Service::image. False: it is missing, and the service cannot run.
   bool find(const Value& keys, Service& service);
+  // Releases up to 0.5.0 ran this machine's programs in place of a missing or unfit image. The
+  // traces of such runs have no digest for the service, and replay in the same way.
+  bool has_run_without_image(const Service& service) const {
+    return options_.is_for_trace && !options_.image_digests.contains(service.name);
+  }
 
  private:
   Words names_of(const Value& keys) const;

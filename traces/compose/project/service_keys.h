@@ -13,9 +13,29 @@ inline const Words kServiceKeys{
     "scale",       "volumes",        "profiles",    "x-drawproof", "init",        "stop_signal",
     "cap_add",     "cap_drop",       "group_add",   "image",       "build",       "networks",
     "tmpfs",       "secrets",        "configs",     "post_start",  "extends",     "links",
-    "extra_hosts", "network_mode"};
+    "extra_hosts", "network_mode",   "read_only"};
 // They would change what runs.
 inline const Words kRefusedKeys{"volumes_from", "provider", "models"};
+// Among the ignored keys. A service that stays within such a limit behaves the same without it.
+inline const Words kUnsimulatedLimits{"resources",
+                                      "ulimits",
+                                      "sysctls",
+                                      "shm_size",
+                                      "pids_limit",
+                                      "mem_limit",
+                                      "memswap_limit",
+                                      "cpus",
+                                      "cpuset",
+                                      "cpu_count",
+                                      "cpu_percent",
+                                      "cpu_quota",
+                                      "blkio_config",
+                                      "storage_opt",
+                                      "security_opt",
+                                      "stop_grace_period",
+                                      "delay",
+                                      "window",
+                                      "the options of tmpfs"};
 inline const Words kIgnoredKeys{"pre_stop",
                                 "ports",
                                 "expose",
@@ -37,7 +57,6 @@ inline const Words kIgnoredKeys{"pre_stop",
                                 "pull_policy",
                                 "develop",
                                 "privileged",
-                                "read_only",
                                 "shm_size",
                                 "ulimits",
                                 "sysctls",

@@ -34,6 +34,16 @@ void check_service_keys(const Value& keys) {
     }
   }
   Value(keys.reading, *others, keys.key).allow(kServiceKeys, kIgnoredKeys);
+  for (const char* const key : {"pid", "ipc"}) {
+    if (const std::string mode = keys[key].text_or(""); mode.find(':') != std::string::npos) {
+      keys[key].refuse("a namespace cannot be shared with another container");
+    }
+  }
+  for (const char* const key : {"pre_stop", "devices", "gpus"}) {
+    if (keys[key]) {
+      keys[key].refuse("it is not simulated");
+    }
+  }
   if (keys.key.empty() ||
       !std::ranges::all_of(keys.key, [](char c) { return is_name_character(c) || c == '.'; })) {
     keys.fail("expected a name of letters, digits, '-', '_' and '.'");
@@ -103,7 +113,8 @@ void ServiceReader::read(const Value& keys) {
   reading_.attempt([&] { can_run = choose_roots(keys, service); });
   reading_.attempt([&] {
     read_volumes(keys, top_["volumes"], service);
-    if (service.image && lacks_program_in_image(keys, service)) {
+    if (service.image && images_.has_run_without_image(service) &&
+        lacks_program_in_image(keys, service)) {
       service = without_files;
       service.program.roots = settings_.machine_roots;
       read_volumes(keys, top_["volumes"], service);
@@ -128,7 +139,8 @@ void ServiceReader::read_own_keys(const Value& own, Service& service) {
                              : Role::server;
   service.is_bank = own["builtin"] && own["builtin"].choice({"bank"}) == 0;
   if (service.role != Role::server) {
-    service.retries = read_retries(own["retries"], settings_.retries);
+    service.retries = read_retries(own["retries"], settings_.retries.value_or(Retries::own));
+    service.has_default_retries = !own["retries"] && !settings_.retries;
   } else if (own["retries"]) {
     own["retries"].fail("expected only for a service whose role is client or final");
   }

@@ -22,11 +22,26 @@ void read_times(const Value& keys, Project& project) {
   if (keys["grace"]) {
     project.grace = whole_seconds(keys["grace"]);
   }
+  if (keys["linger"]) {
+    project.linger = std::chrono::ceil<std::chrono::seconds>(keys["linger"].duration());
+  }
   if (keys["date"]) {
     project.date = read_date(keys["date"]);
   }
   if (keys["longest_hold"]) {
     project.longest_hold = whole_seconds(keys["longest_hold"]);
+  }
+}
+
+void read_accepted_gaps(const Value& given, Project& project) {
+  std::vector<traces::BlindSpot::Kind> kinds;
+  Words names;
+  for (const traces::BlindSpot::Kind kind : traces::acceptable_gaps()) {
+    kinds.push_back(kind);
+    names.emplace_back(to_string(kind));
+  }
+  for (const Value& item : given.items()) {
+    project.accepted_gaps.insert(kinds[item.choice(names)]);
   }
 }
 
@@ -149,14 +164,18 @@ ServiceSettings read_settings(const Value& keys) {
       {"duration",     "grace",        "faults",       "history",        "root",
        "caches",       "secrets",      "not_secrets",  "seeds_per_boot", "faults_in_start_up",
        "longest_hold", "repeat_posts", "never_repeat", "images",         "database_tls",
-       "checks",       "tables",       "rest",         "date",           "retries"});
+       "checks",       "tables",       "rest",         "date",           "retries",
+       "accept",       "linger"});
   Project& project = keys.reading.project;
   ServiceSettings settings;
   read_secret_names(keys);
   if (keys["caches"]) {
     read_caches(keys["caches"], settings);
   }
-  settings.retries = read_retries(keys["retries"], Retries::own);
+  if (keys["retries"]) {
+    settings.retries = read_retries(keys["retries"], Retries::own);
+  }
+  read_accepted_gaps(keys["accept"], project);
   read_times(keys, project);
   read_repeats(keys, project);
   read_start_up(keys, project);

@@ -12,7 +12,7 @@ struct ServiceSettings {
   bool has_usual_caches = true;
   Words caches = {};
   Kinds faults = {};
-  Retries retries = Retries::own;
+  std::optional<Retries> retries = {};
 };
 
 // The other settings go into the project.

@@ -207,6 +207,14 @@ Value Value::operator[](const std::string& name) const {
   return {reading, found == node.members.end() ? kMissing : *found->second, name};
 }
 
+void Value::refuse(const std::string& why) const {
+  if (!reading.project.is_for_trace) {
+    reading.attempt([&] {
+      fail(why + ". To test without it, remove it in a further Compose file with `!reset`");
+    });
+  }
+}
+
 void Value::allow(const Words& known, const Words& ignored) const {
   members();
   for (const auto& [name, value] : node.members) {

@@ -77,6 +77,9 @@ class Value {
   // counts as an empty map.
   void allow(const Words& known, const Words& ignored = {}) const;
 
+  // For what would change the behaviour of a service, and is not simulated. It is an error, except
+  // in the run of a trace, which an earlier release may have made without it.
+  void refuse(const std::string& why) const;
   [[noreturn]] void fail(const std::string& what) const;
   [[noreturn]] void expected(const std::string& what) const;
 

@@ -81,8 +81,7 @@ void add_volume(const Value& item, const VolumeEntry& entry, const Value& declar
       std::string(kOfVolume) + entry.source + (below == "/" ? "" : below);
   for (const char* const key : {"external", "driver_opts"}) {
     if (const Value given = declared[entry.source][key]; given && given.node.text != "false") {
-      item.reading.project.add_note(
-          fmt::format("the volume {} is a new one, although it has `{}`", entry.source, key));
+      given.refuse(fmt::format("the volume {} would be a new, ordinary one", entry.source));
     }
   }
 }
@@ -97,8 +96,9 @@ void add_mount(const Value& item, const Value& declared, Service& service) {
   VolumeEntry entry = volume_entry(item);
   entry.target = mount_point(service, entry.target);
   service.sources.erase(entry.target);
-  if (entry.is_read_only) {
-    item.reading.ignored.insert(item.is_map() ? "read_only" : ":ro");
+  service.program.read_only_mounts.erase(entry.target);
+  if (entry.is_read_only && !item.reading.project.runs_as_first_format) {
+    service.program.read_only_mounts.insert(entry.target);
   }
   if (entry.type == VolumeEntry::Type::bind) {
     add_bind_mount(item, entry, service);
@@ -140,6 +140,13 @@ void read_volumes(const Value& keys, const Value& declared, Service& service) {
     }
   }
   add_volumes_of_image(service);
+  if (keys["read_only"].is_true() && !keys.reading.project.runs_as_first_format) {
+    service.program.read_only_mounts.insert("/");
+    for (const std::string& written : service.defaults().volumes) {  // these stay writable
+      const std::string target = mount_point(service, "/" + written);
+      service.program.mounts.try_emplace(target, folder_in_image(service, target));
+    }
+  }
 }
 
 // A volume gets its first files from the first service whose image has some.

@@ -9,12 +9,14 @@
 #include <memory>
 
 #include "faults/input.h"
+#include "system/input/options.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/parse.h"
 #include "system/serve/backup/backup.h"
 #include "system/serve/data_folder.h"
 #include "system/serve/words.h"
 #include "system/store/error.h"
+#include "traces/conclusion.h"
 #include "traces/lottery/commands.h"
 #include "traces/lottery/draw_file.h"
 #include "traces/lottery/exit_code.h"
@@ -62,19 +64,11 @@ struct AuditChoice {
 
 properties::Audit audit_of(const std::vector<std::string>& folders, const std::string& record,
                            const properties::AuditCheckpoints& checkpoints) {
-  if (!checkpoints.from.empty() &&
-      std::filesystem::exists(
-          std::filesystem::absolute(checkpoints.from).parent_path().parent_path() /
-          serve::kBackupList)) {
-    throw faults::InputError("--checkpoint: " + checkpoints.from +
-                             " is part of a backup, and opening it would change it. Copy its "
-                             "folder elsewhere, and name that copy");
-  }
   std::list<serve::DataFolder> reserved;  // nobody may write while we read
   try {
     for (const std::string& folder : folders) {
       for (const std::string& data : serve::DataFolder::find_all(folder)) {
-        reserved.emplace_back(data);
+        reserved.emplace_back(data, serve::DataFolder::Use::read);
       }
     }
     return properties::audit(
@@ -92,6 +86,20 @@ properties::Audit audit_of(const std::vector<std::string>& folders, const std::s
   }
 }
 
+traces::Conclusion conclusion_of(const properties::Audit& audit) {
+  using enum traces::BlindSpot::Kind;
+  traces::BlindSpots spots;
+  if (!audit.has_read_payments()) {
+    spots.insert({.kind = unread_payments,
+                  .subject = audit.uses_provider ? "the payment provider (`drawproof bank --data`)"
+                                                 : "the bank"});
+  }
+  if (!audit.unmatched.empty()) {
+    spots.insert({.kind = unmatched_payments, .subject = std::to_string(audit.unmatched.size())});
+  }
+  return traces::decide(exit_code(audit.report.verdict), spots);
+}
+
 int run(const AuditChoice& choice) {
   const std::string& saved = choice.checkpoints.save;
   if (std::filesystem::path(saved).filename() == "books.db") {
@@ -107,7 +115,7 @@ int run(const AuditChoice& choice) {
               audit.bank ? ", the bank's records" : "",
               audit.provider ? ", the provider's records" : "",
               audit.auditor ? ", the auditor's journal" : "");
-  print_outcome(audit.report);
+  print_outcome(audit.report, audit.has_read_payments());
   print_properties(audit.report, choice.verbose);
   if (audit.trusted != 0) {
     traces::say("The log was not read up to entry {}: {} stands for it.\n", audit.trusted,
@@ -127,32 +135,21 @@ int run(const AuditChoice& choice) {
         serve::counted(corrected.settled, "settlement"),
         serve::counted(corrected.corrections, "correction"));
   }
-  if (!audit.bank) {
-    traces::say("There are no records of a bank, so nothing says what users were charged.\n");
-  }
-  if (audit.uses_provider && !audit.provider) {
-    traces::say(
-        "Not judged: what the payment provider has moved. For `drawproof bank`, name its folder "
-        "too.\n");
-  }
-  if (audit.strays > 0) {
-    traces::say(
-        "Not judged: {} of the provider's movements, which fit no payment. `drawproof payments` "
-        "lists them.\n",
-        audit.strays);
+  for (const auto& [movement, what] : audit.unmatched) {
+    traces::say("Fits no payment: {}, {}\n", input::harmless(movement), input::harmless(what));
   }
   if (!choice.save_draws.empty()) {
     save_draw_records(audit.draws, choice.save_draws, choice.force);
   }
-  const bool holds = audit.report.verdict == properties::Verdict::holds;
+  const traces::Conclusion conclusion = conclusion_of(audit);
   if (!saved.empty()) {
-    std::printf(holds ? "The next audit can begin from %s.\n" : "%s was not written.\n",
+    const bool is_saved = audit.report.verdict == properties::Verdict::holds;
+    std::printf(is_saved ? "The next audit can begin from %s.\n" : "%s was not written.\n",
                 saved.c_str());
   }
-  traces::say("\nVerdict        {}\n",
-              holds ? "HOLDS. The ledger is what the log says, and everybody paid once."
-                    : "VIOLATED. A safety property does not hold.");
-  return exit_code(audit.report.verdict);
+  traces::say("\n{}", rows_of(conclusion,
+                              "PASS. The ledger is what the log says, and everybody paid once."));
+  return conclusion.exit_code;
 }
 
 }  // namespace
@@ -163,7 +160,8 @@ void add_audit(CLI::App& program, Action& action) {
       "audit",
       "Judge a lottery that ran for real (`drawproof serve`): read the Raft log, the ledger\n"
       "database and the bank's records, and check the properties that judge a simulated run. The\n"
-      "exit code is 1 if one is violated");
+      "exit code is 1 if one is violated, and 6 if payments could not be checked. It changes no "
+      "file");
   audit
       ->add_option("folders", choice->folders,
                    "The data folder of the lottery, or the folders of its servers")

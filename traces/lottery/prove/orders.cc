@@ -34,6 +34,14 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
       {"The replicas agree on one log.", "No two states share a hash of 64 bits."},
       {"the archive", "restores", "fees", "purchases of several tickets",
        "a second purchase of a buyer", "refunds that bypass the lottery"}};
+  scope.modelled.push_back(fmt::format(
+      "A state counts the hand-outs of a call up to {}. Each rule was also run with 1, 2, 3 and a "
+      "million more, and gave the same rows.",
+      1 + bounds.more_sends));
+  scope.assumed.emplace_back(
+      "No rule depends on the index of an entry, on the number of an idempotency row, or on when a "
+      "lease ends beyond whether it has. No decision of a worker tells larger counts of hand-outs "
+      "apart.");
   if (bounds.path == purchases::kBank) {
     scope.real.emplace_back("The worker's decisions.");
     scope.assumed.emplace_back(
@@ -111,7 +119,7 @@ exhaustive::Result search_within_limits(Purchases& model, const commands::Provin
   exhaustive::Result result = exhaustive::search(model, {how.jobs, go_on});
   line.clear();
   if (!result.is_complete && !result.failure) {
-    proof.code = proof.code == terminal::kHolds ? terminal::kInternalError : proof.code;
+    proof.code = proof.code == terminal::kHolds ? terminal::kInconclusive : proof.code;
     proof.message =
         fmt::format("{}; nothing fails within {} steps",
                     proof.message.empty() ? "it needs more memory (--memory)" : proof.message,
@@ -130,6 +138,17 @@ commands::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::
   terminal::ProgressLine line(how.is_quiet);
   model = model ? std::move(model) : merged_model(bounds, how);
   exhaustive::Result result = search_within_limits(*model, how, line, proof);
+  if (result.failure && result.failure->property == purchases::kCapMatters) {
+    purchases::Bounds wider = bounds;
+    if (++wider.more_sends <= purchases::kMoreSendsMax) {
+      model.reset();
+      return prove_orders(nullptr, wider, system, how);
+    }
+    proof.code = terminal::kInconclusive;
+    proof.message = result.failure->message;
+    proof.scope.modelled.clear();
+    return proof;
+  }
   proof.scope = scope_of_orders(bounds, {model->notes.all().begin(), model->notes.all().end()});
   if (result.failure) {  // perhaps only with the messages of two histories
     model = std::make_unique<Purchases>(bounds, purchases::Reductions{.merged = false}, nullptr);

@@ -6,6 +6,7 @@
 #include "properties/purchases/model.h"
 #include "traces/commands/replay.h"
 #include "traces/commands/words.h"
+#include "traces/conclusion.h"
 #include "traces/lottery/bugs/planted.h"
 #include "traces/story/json.h"
 #include "traces/terminal/paper.h"
@@ -161,11 +162,14 @@ int replay_path(const std::string& file, const CLI::App& command) {
     }
     note("Recorded", properties::label_of(recorded.property) + " " + recorded.message);
     const std::size_t taken = result.path.size();
-    note("Verdict",
-         result.failure ? "DOES NOT HOLD: " + failure.message
-         : is_whole     ? "HOLDS on this path"
-                    : fmt::format("ANOTHER RUN: step {} of {} cannot happen in this program: {}",
-                                  taken + 1, recorded.events.size(), recorded.events[taken]));
+    if (result.failure) {
+      note("Now", failure.message);
+    } else if (!is_whole) {
+      note("Another run", fmt::format("step {} of {} cannot happen in this program: {}", taken + 1,
+                                      recorded.events.size(), recorded.events[taken]));
+    }
+    traces::say("{}", rows_of(traces::decide(result.failure ? exit_code(failure) : 0),
+                              is_whole ? "PASS on this path" : "PASS up to that step"));
   }
   if (command.count("--verify") != 0 && !is_same) {
     return terminal::kNonDeterminism;

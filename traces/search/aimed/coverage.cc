@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "traces/plain_text.h"
 #include "traces/search/aimed/seen.h"
 #include "traces/text.h"
 
@@ -24,38 +23,30 @@ std::string words_of(const Coverage& coverage) {
                            coverage.tried);
 }
 
-std::string rows_of(const Coverage& coverage, bool names_left) {
-  constexpr std::size_t kNamed = 3;
-  constexpr std::size_t kLongest_bytes = 160;
+std::string rows_of(const Coverage& coverage) {
   if (coverage.sites == 0) {
     return coverage.runs == 0 ? "" : "Aimed          no call between two services was seen\n";
   }
   std::string rows = fmt::format("Aimed          {}, in {} run{}\n", words_of(coverage),
                                  coverage.runs, coverage.runs == 1 ? "" : "s");
-  if (!names_left) {
-    return rows;
-  }
   if (const auto& [aims, tried, without_effect] = coverage.at_provider; aims > 0) {
     rows += fmt::format("At provider    {} of {} single faults tried; {} have no effect\n", tried,
                         aims, without_effect);
   }
-  if (coverage.shared > 0) {
-    rows += fmt::format(
-        "Not alone      {} of those tried had other faults in the same run, which "
-        "can hide a failure; a longer search tries each alone\n",
-        coverage.shared);
-  }
-  for (std::size_t i = 0; i < std::min(kNamed, coverage.left.size()); ++i) {
-    const std::string& left = coverage.left[i];
-    rows += fmt::format("{:15}{}{}\n", i == 0 ? "Not tried" : "",
-                        traces::plain_text(left.substr(0, kLongest_bytes)),
-                        left.size() > kLongest_bytes ? "..." : "");
-  }
-  if (coverage.left.size() > kNamed) {
-    rows +=
-        fmt::format("{:15}and {} more, which --json lists\n", "", coverage.left.size() - kNamed);
-  }
   return rows;
+}
+
+std::string words_of_untried(const Coverage& coverage) {
+  std::vector<std::string> parts;
+  if (const std::size_t left = coverage.left.size(); left > 0) {
+    parts.push_back(fmt::format("{} aimed fault{} not tried (--json has the list)", left,
+                                left == 1 ? " was" : "s were"));
+  }
+  if (coverage.shared > 0) {
+    parts.push_back(fmt::format("{} shared a run with other faults, which can hide a failure",
+                                coverage.shared));
+  }
+  return fmt::format("{}", fmt::join(parts, "; "));
 }
 
 faults::Json json_of(const Coverage& coverage) {

@@ -28,8 +28,10 @@ struct Coverage {
 
 // "41 sites, 312 of 330 aimed faults tried"
 std::string words_of(const Coverage& coverage);
-// The rows of a summary. `names_left`: with the first few aims that were not tried.
-std::string rows_of(const Coverage& coverage, bool names_left);
+// The rows of a summary.
+std::string rows_of(const Coverage& coverage);
+// How many aims were not tried, or not alone. Empty: there are none.
+std::string words_of_untried(const Coverage& coverage);
 // Without the blind spots.
 faults::Json json_of(const Coverage& coverage);
 // Errors: faults::Json::exception.

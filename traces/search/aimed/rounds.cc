@@ -66,7 +66,11 @@ std::size_t AimedRounds::index_of(const Task& task) const {
 }
 
 bool AimedRounds::learn(const runs::Run& run) {
-  ended_[index_of(run.done.first.task)] = run.seen;
+  const std::optional<Result>& result = run.done.first.result;
+  std::optional<aim::Seen>& seen = ended_[index_of(run.done.first.task)] = run.seen;
+  if (seen && result && traces::is_unevaluated(result->blind_spots)) {  // it has tried nothing
+    std::ranges::fill(seen->outcomes, faults::Outcome::never_struck);
+  }
   learn_in_order();
   return true;
 }

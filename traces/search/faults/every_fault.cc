@@ -77,7 +77,7 @@ class FaultSearch final : public Search {
     }
     all_ = std::move(census->faults);
     if (all_.empty()) {
-      proof_.code = has_pairs_ ? kHolds : terminal::kInternalError;
+      proof_.code = has_pairs_ ? kHolds : terminal::kInconclusive;
       proof_.message = fmt::format("in this time the run has nothing {}",
                                    has_pairs_ ? "on a causal path" : "that a fault may strike");
       return;

@@ -72,7 +72,7 @@ Counterexample OrderSpace::counterexample(traces::Trace failing, std::string whe
 }
 
 void mark_incomplete(commands::Proof& proof, const std::set<std::string>& reasons) {
-  proof.code = commands::kInternalError;
+  proof.code = commands::kInconclusive;
   proof.message = fmt::format("{}", fmt::join(reasons, "; "));
 }
 

@@ -27,8 +27,16 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
         "In each order, each kind of aimed fault strikes each call that writes, and of the others "
         "the first with each kind of answer. A run has one fault, and a duplicate counts as that.");
   } else {
-    scope.left_out.emplace_back("faults (--faults 1 adds them)");
+    scope.left_out.emplace_back("faults within these orders (--only orders --faults 1 adds them)");
   }
+  scope.checked.push_back(
+      bounds.at_once == 2
+          ? "Requests are interleaved in pairs."
+          : fmt::format("Requests are interleaved in groups of {}.", bounds.at_once));
+  scope.left_out.push_back(fmt::format("races of more than {} requests{}", bounds.at_once,
+                                       bounds.at_once < orders::kMostMembers
+                                           ? fmt::format(" (--at-once {})", bounds.at_once + 1)
+                                           : ""));
   if (const std::optional<std::size_t>& most = bounds.most_preemptions) {
     scope.left_out.push_back(
         fmt::format("orders with more than {} preemption{}", *most, *most == 1 ? "" : "s"));

@@ -41,6 +41,7 @@ fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool com
 void add(Swept& to, Swept more) {
   to.events += more.events;
   to.faults += more.faults;
+  to.undecided_runs += more.undecided_runs;
   traces::add(to.blind_spots, more.blind_spots);
   for (Finding& finding : more.findings) {
     if (std::ranges::count(to.findings, finding.cause, &Finding::cause) == 0) {

@@ -65,6 +65,7 @@ struct Swept {
   fuzz::Counts reached = {};  // in how many seeds each probe or situation was
   std::string found_by = {};  // that of the first finding that has one
   traces::BlindSpots blind_spots = {};
+  std::uint64_t undecided_runs = 0;  // as in fuzz::Evidence
 };
 
 // Sees each run, in the order of the seeds, and may reword its failures. False ends the sweep.

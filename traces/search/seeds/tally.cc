@@ -8,6 +8,8 @@ using commands::Finding;
 void count_run(commands::Swept& swept, const fuzz::Result& result) {
   swept.events += result.events;
   traces::add(swept.blind_spots, result.blind_spots);
+  swept.undecided_runs +=
+      has_kind(result.blind_spots, traces::BlindSpot::Kind::undecided_rows) ? 1 : 0;
   for (const auto& [probe, times] : result.probes) {
     ++swept.reached[probe];
   }

@@ -158,13 +158,13 @@ class KnownRuns final : public search::Search {
   void decide(KnownTrace& each, const runs::Run* run) {
     // A trace of other hosts has none.
     const bool has_verdict = run != nullptr && (run->has_died() || run->trace);
-    if (terminal::interrupted() || (!has_verdict && !system_.retries_traces)) {
+    if (terminal::interrupted() || (!has_verdict && each.needs_run && !system_.retries_traces)) {
       return;
     }
     if (has_verdict) {
       judge_known(each, run->trace);
     }
-    if (system_.retries_traces && each.finding.now != KnownFinding::Now::fails) {
+    if (each.finding.now != KnownFinding::Now::fails) {
       if (const auto failing = retry_known(system_, each.trace, jobs_, each.finding)) {
         replace_trace(each.finding.examined.finding, *failing);
       }
@@ -259,8 +259,7 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
         known.all.push_back(*finding);
         continue;
       }
-      to_try.push_back(
-          {*finding, std::move(trace), !system.retries_traces || finding->fingerprint.empty()});
+      to_try.push_back({*finding, std::move(trace), finding->fingerprint.empty()});
     } catch (const faults::InputError&) {
       // Another JSON file, or a trace of an older format.
     }

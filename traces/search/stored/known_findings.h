@@ -48,7 +48,7 @@ struct KnownChoice {
 KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
                                  std::FILE* out, const KnownChoice& choice = {});
 
-// For a trace that holds now, of a system that retries them (retry.h). Sets `known.now`.
+// For a trace that holds now (retry.h). Sets `known.now`.
 // Returns the run near it that fails, if there is one.
 std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
                                          std::size_t jobs, KnownFinding& known);

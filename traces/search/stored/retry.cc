@@ -341,12 +341,10 @@ class Retrier {
     const auto in_vain = std::ranges::find_if(
         run.outcomes, [](faults::Outcome it) { return it != faults::Outcome::took_effect; });
     // The failure may still be there, in a form that no check sees.
-    const auto hiding = std::ranges::find_if(run.blind_spots, [this](const traces::BlindSpot& it) {
+    const auto hiding = std::ranges::find_if(run.blind_spots, [](const traces::BlindSpot& it) {
       using enum traces::BlindSpot::Kind;
-      return it.kind == spared_file || it.kind == unread_rows || it.kind == undecided_rows ||
-             it.kind == refused_with_effect ||
-             ((it.kind == similar_charges || it.kind == uncompared_payment) &&
-              stored_.verdict.message.starts_with("Paid twice"));
+      return it.is_gap() || it.kind == spared_file || it.kind == undecided_rows ||
+             it.kind == late_effects || it.kind == host_problem;
     });
     Retried made;
     if (std::ranges::any_of(all, is_timed)) {

@@ -135,6 +135,12 @@ std::uint64_t faults_struck(const Played& played) {
 
 fuzz::Evidence evidence_of_run(const Setup& setup, const Played& played, fuzz::Evidence evidence) {
   traces::add(evidence.blind_spots, played.blind_spots);
+  if (setup.plan) {  // one seed with given faults is a replay, which answers only for that run
+    std::erase_if(evidence.blind_spots, [](const traces::BlindSpot& it) {
+      return it.kind == traces::BlindSpot::Kind::no_check ||
+             it.kind == traces::BlindSpot::Kind::unchecked_rows;
+    });
+  }
   const bool wants_faults = !setup.kinds || !setup.kinds->empty();
   if (played.trace.verdict.outcome == traces::Outcome::holds && wants_faults) {
     evidence.note_faults(faults_struck(played));
@@ -183,7 +189,8 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
   faults::Json end =
       commands::end_json(played.story->end_us, verdict, played.trace.tape.size(), played.unmatched,
                          shown.verify ? &played.compared : nullptr);
-  end.update(json_of(evidence, played.violated));
+  const traces::Conclusion conclusion = evidence.conclusion(terminal::exit_code(verdict.outcome));
+  end.update(json_of(evidence, played.violated, conclusion));
   const bool is_stopped = stopper.stopped_at().has_value();
   const auto report = [=, json = shown.json](const std::vector<std::string>& notes) {
     if (json) {
@@ -194,16 +201,12 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
     if (verdict.outcome == traces::Outcome::unsupported) {
       traces::say("\n{}\n", terminal::harmless(verdict.message));
     }
-    traces::say("\n{}Digest         {}\nVerdict        {}\n{}{}{}",
-                evidence.checked
-                    ? fmt::format("Faults         {}\n{}", faults, rows_of(evidence, false))
-                    : "",
-                traces::hex(verdict.digest),
-                verdict.outcome == traces::Outcome::holds ? "HOLDS"
-                : is_open && is_stopped                   ? "STOPPED, and it held so far"
-                : is_open                                 ? "INTERRUPTED, and it held so far"
-                          : terminal::verdict_of_failure(terminal::exit_code(verdict.outcome)),
-                rows_of(evidence.blind_spots), fmt::join(notes, "\n"), notes.empty() ? "" : "\n");
+    traces::say(
+        "\n{}Digest         {}\n{}{}{}",
+        evidence.checked ? fmt::format("Faults         {}\n{}", faults, rows_of(evidence)) : "",
+        traces::hex(verdict.digest),
+        is_open && is_stopped ? commands::kStoppedRow : rows_of(conclusion), fmt::join(notes, "\n"),
+        notes.empty() ? "" : "\n");
   };
   return {
       .outcome = verdict.outcome,
@@ -213,7 +216,8 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
       .stopped = is_stopped,
       .unmatched = played.unmatched,
       .faults = played.outcomes.size() - static_cast<std::size_t>(std::ranges::count(
-                                             played.outcomes, faults::Outcome::never_struck))};
+                                             played.outcomes, faults::Outcome::never_struck)),
+      .code = conclusion.exit_code};
 }
 
 }  // namespace trial

@@ -1,0 +1,192 @@
+#include "traces/compose/workload.h"
+
+#include <algorithm>
+#include <map>
+
+#include "traces/calls/sql_effects.h"
+#include "traces/story/json.h"
+#include "traces/text.h"
+
+namespace compose {
+namespace {
+
+using SpotKind = traces::BlindSpot::Kind;
+
+const Service& service_at(const Replicas& replicas, simnet::HostId host) {
+  return std::ranges::find(replicas, host, [](const Replica& it) { return it.host->id(); })
+      ->service;
+}
+
+bool has_role(const Project& project, Role role) {
+  return std::ranges::any_of(project.services, [role](const Service& it) {
+    return it.role == role && !it.machines.empty();
+  });
+}
+
+// One that has called nobody, and has seen no file of the run, has not looked at the system.
+bool is_observing_checker(const Replica& replica) {
+  const simnet::Disk* const disk = replica.host->used_disk();
+  const auto has_new_file = [disk](const auto& mount) {
+    return disk != nullptr &&
+           std::ranges::any_of(disk->files_from(mount.first), [](const std::string& name) {
+             return !name.ends_with('/') && !name.ends_with(".pyc");
+           });
+  };
+  return replica.service.role == Role::final &&
+         (replica.has_used_network || std::ranges::any_of(replica.service.sources, has_new_file));
+}
+
+// What a server sends in an unknown protocol may go to a database.
+bool may_store_unseen(const Workload& workload) {
+  return std::ranges::any_of(workload.calls, [&](const calls::Call& call) {
+    return call.protocol == calls::Protocol::unknown && call.caller != call.callee &&
+           call.request_transfer.sent_us >= traces::microseconds(workload.from) &&
+           service_at(workload.replicas, call.caller).role == Role::server;
+  });
+}
+
+bool is_accepted(const calls::Call& call) {
+  return call.answer && !call.answer->has_failed &&
+         (call.protocol != calls::Protocol::http ||
+          !(is_refused(call) || has_failed(call, {.is_heard = true})));
+}
+
+// The responses that the clients have got.
+struct Responses {
+  bool has_accepted_any = false;
+  bool has_accepted_write = false;
+  bool has_refusal = false;
+  const calls::Call* write = nullptr;  // the last request that asks for one
+};
+
+Responses responses_in(const Workload& workload) {
+  Responses seen;
+  for (const calls::Call& call : workload.calls) {
+    if (service_at(workload.replicas, call.caller).role != Role::client ||
+        call.protocol == calls::Protocol::sqlite) {
+      continue;
+    }
+    // An exchange that is not decoded may be a write.
+    const bool writes = !call.request.writes.empty() || call.protocol == calls::Protocol::unknown;
+    seen.write = writes ? &call : seen.write;
+    seen.has_accepted_any = seen.has_accepted_any || is_accepted(call);
+    seen.has_accepted_write = seen.has_accepted_write || (writes && is_accepted(call));
+    // Only HTTP says "no" in a way that is known.
+    seen.has_refusal = seen.has_refusal || call.protocol != calls::Protocol::http ||
+                       (writes && !is_accepted(call));
+  }
+  return seen;
+}
+
+// Empty: a request has changed something.
+std::string why_nothing_changed(const Workload& workload, const Responses& seen) {
+  const bool has_changes = !workload.changes.tables.empty() || workload.has_charges;
+  if (seen.write != nullptr && !seen.has_accepted_write) {
+    const calls::Call& call = *seen.write;
+    return fmt::format("{} got {}", call.request.operation,
+                       call.answer ? call.answer->status : "no response");
+  }
+  if (seen.write == nullptr && !workload.checks_itself) {
+    if (!has_role(workload.project, Role::client)) {
+      return "no service has the role `client`";
+    }
+    if (!has_changes) {
+      return seen.has_accepted_any ? "the clients only read"
+                                   : "no request of a client was accepted";
+    }
+  }
+  if (!has_changes && workload.changes.has_database && !workload.checks_itself &&
+      !may_store_unseen(workload)) {
+    return "no database has committed a change";
+  }
+  const auto reads_bank = [](const RowQuery& it) {
+    return it.sql.find("bank_") != std::string::npos;
+  };
+  const bool checks_charges =
+      workload.has_charges && (!workload.project.tables.empty() ||
+                               std::ranges::any_of(workload.project.checks, reads_bank));
+  if (workload.project.has_row_checks() && !workload.changes.concerns_a_check && !checks_charges) {
+    return "no commit changed a table that `checks` or `tables` name";
+  }
+  return {};
+}
+
+// One call is one step for the aimed search, whatever the database does inside it.
+std::set<std::string> calls_of_stored_code(const Workload& workload) {
+  std::set<std::string> seen;
+  std::set<std::string> found;
+  for (const calls::Call& call : workload.calls) {
+    const bool is_mysql = call.protocol == calls::Protocol::mysql;
+    if ((!is_mysql && call.protocol != calls::Protocol::postgres) ||
+        call.request_transfer.sent_us < traces::microseconds(workload.from) ||
+        call.parent == calls::kNone || !seen.insert(call.request.operation).second) {
+      continue;
+    }
+    for (const calls::SqlEffect& effect :
+         sql_effects(call.request, is_mysql ? calls::Dialect::mysql : calls::Dialect::postgres)) {
+      if (effect.is_procedure || (effect.kind == calls::SqlEffect::Kind::anything &&
+                                  effect.commits != calls::SqlEffect::Commits::nothing)) {
+        found.insert(call.request.operation);
+      }
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& run) {
+  constexpr std::size_t kStatement_bytes = 100;
+  const Project& project = workload.project;
+  const Responses seen = responses_in(workload);
+  const bool has_other_check = !project.tables.empty() || workload.checks_itself ||
+                               std::ranges::any_of(workload.replicas, is_observing_checker);
+  traces::BlindSpots spots;
+  if (const std::string why = why_nothing_changed(workload, seen); !why.empty()) {
+    spots.insert({.kind = SpotKind::no_write, .subject = run.cleaned(why)});
+  } else if (!workload.changes.empty_tables.empty() && !has_other_check) {
+    for (const std::string& table : workload.changes.empty_tables) {
+      spots.insert({.kind = SpotKind::empty_table, .subject = run.cleaned(table)});
+    }
+  } else if (project.has_row_checks() && !seen.has_refusal) {
+    spots.insert({.kind = SpotKind::no_refusal});
+  }
+  const bool checks_state = has_other_check || !std::ranges::all_of(project.checks, is_constant);
+  const bool may_store = may_store_unseen(workload);
+  const auto can_fail = [may_store](const Service& it) {
+    return it.role == Role::server ? it.health && !may_store
+                                   : it.role == Role::client && it.retries == Retries::own;
+  };
+  if (!checks_state && !workload.changes.tables.empty()) {
+    for (const std::string& table : workload.changes.tables) {
+      traces::add(spots, {{.kind = SpotKind::unchecked_rows, .subject = run.cleaned(table)}});
+    }
+  } else if (!checks_state && !workload.has_charges &&
+             std::ranges::none_of(project.services, can_fail)) {
+    spots.insert({.kind = SpotKind::no_check});
+  }
+  for (const std::string& operation : calls_of_stored_code(workload)) {
+    traces::add(spots, {{.kind = SpotKind::stored_code,
+                         .subject = story::shortened(run.cleaned(operation), kStatement_bytes)}});
+  }
+  return spots;
+}
+
+std::string call_across_networks(const Replicas& replicas, const std::vector<calls::Call>& calls) {
+  // The services that drawproof's own file adds know nothing of the project's networks.
+  const auto is_of_project = [](const Service& it) {
+    return it.role == Role::server && !it.is_bank && !it.has_outside_name();
+  };
+  for (const calls::Call& call : calls) {
+    const Service& caller = service_at(replicas, call.caller);
+    const Service& callee = service_at(replicas, call.callee);
+    if (is_of_project(caller) && is_of_project(callee) &&
+        std::ranges::find_first_of(caller.networks, callee.networks) == caller.networks.end()) {
+      return fmt::format("{}: networks: {} calls {}, but they share no network", caller.place,
+                         caller.name, callee.name);
+    }
+  }
+  return {};
+}
+
+}  // namespace compose

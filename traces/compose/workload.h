@@ -1,0 +1,32 @@
+// What the first run of a project shows about its test: whether the clients change anything, and
+// whether something checks that. A project with these gaps can pass without having been tested.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "traces/blind_spot.h"
+#include "traces/compose/checks/checks.h"
+#include "traces/compose/replica.h"
+
+namespace compose {
+
+struct Workload {
+  const Project& project;
+  const Replicas& replicas;
+  const std::vector<calls::Call>& calls;
+  simnet::Time from;  // the start of the first client
+  Changes changes;
+  bool has_charges = false;
+  bool checks_itself = false;  // by assertions, test commands or a history
+};
+
+// `run`: for Run::cleaned().
+traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& run);
+
+// The simulation has one network. So this names a call that Docker would not deliver, because the
+// two services share none. Empty: there is no such call.
+std::string call_across_networks(const Replicas& replicas, const std::vector<calls::Call>& calls);
+
+}  // namespace compose
