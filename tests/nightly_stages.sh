@@ -33,11 +33,12 @@ stages=(
   "consumer         7 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
   "released         8 the programs, Compose projects and campaigns of earlier releases"
-  "package          3 the archive and the .deb in a clean Debian"
+  "package          2 the archive and the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          5 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
+  "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
+  "verdicts         1 exit codes of shops on PostgreSQL, and with k6, which needs micromamba"
   "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "adoption         2 the box office with buyers in k6 or Locust that never retry; k6 needs micromamba"
@@ -232,7 +233,6 @@ programs() { tests/simnet/programs/run "$build" "$(size 6 100)"; }
 compose() {
   tests/traces/compose/run "$build" "$(size 10 500)"
   tests/traces/compose/false_passes/run "$build"
-  tests/traces/compose/false_passes/verdicts "$build"
 }
 
 aimed() {
@@ -285,6 +285,7 @@ images() {
   tests/traces/compose/images/podman "$build"
 }
 
+verdicts() { tests/traces/compose/false_passes/verdicts "$build"; }
 models() { tests/traces/compose/models/run "$build"; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }
 

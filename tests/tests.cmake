@@ -23,7 +23,7 @@ string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Exam
   WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
   LotterySearch.AFork* TrialSearch.* Durability.* Kernel.Interrupts* Kernel.TellsTheSameFacts* Secrets.NoOutput* Verdict.ARunThatHangs*
   Snapshots.ChangeNoDigest Snapshots.Sigterm* Snapshots.NoFaultHides* Orders.A* Orders.Each* Orders.Patterns* Orders.Requests* Races.* RowChecks.AQuantity* RowChecks.ARefusal*
-  ShopRun.Replay* StoredTraces.* Provider.CallsUnderTls* TestTemplates.AnExit*)
+  Lamp.* KeptLock.* ProofScope.* ShopRun.Replay* StoredTraces.* Provider.CallsUnderTls* TestTemplates.AnExit*)
 
 # The slowest get the label `slow_nightly` instead, and tests/all leaves them out too.
 set(slowest_list ${PROJECT_SOURCE_DIR}/tests/slowest_tests.txt)

@@ -53,7 +53,7 @@ constexpr std::array kWordings{
     Wording{"unread_payments", "the records of {1} were not read, so payments were not checked",
             "Name that directory too"},
     Wording{"unmatched_payments", "transactions at the provider fit no payment ({1}, listed above)",
-            "`drawproof payments` lists and settles those that the lottery has seen"},
+            "`drawproof payments` lists and settles them"},
     Wording{"other", "{1}", ""},
     Wording{"untried_faults", "{1}", ""},
     Wording{"undecoded_connection", "races over the connections {0} ({1}), which are not decoded",

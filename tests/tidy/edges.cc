@@ -226,7 +226,7 @@ const Module kModules[] = {
      {}},
     {"traces/fuzz",
      {"simnet", "faults", "traces", "traces/runs", "traces/runs/processes", "traces/search/aimed",
-      "traces/search/seeds"},
+      "traces/search/seeds", "system/input/exit_code.h"},
      {"nlohmann", "sqlite3.h"}},
     {"traces/exhaustive", {"simnet", "traces", "traces/runs/processes", "properties/model"}, {}},
     {"properties/model", {"simnet"}, {}},

@@ -505,7 +505,8 @@ TEST(ExitCode, CodesAreAPromise) {
   EXPECT_EQ(cli::kLivenessViolated, 3);
   EXPECT_EQ(cli::kNonDeterminism, 4);
   EXPECT_EQ(cli::kAborted, 5);
-  EXPECT_EQ(cli::kInternalError, 6);
+  EXPECT_EQ(cli::kInconclusive, 6);
+  EXPECT_EQ(cli::kInternalError, 9);
   EXPECT_EQ(cli::kInterrupted, 130);
 }
 

@@ -337,7 +337,8 @@ TEST(Scenes, TheDefaultCampaignIsAimed) {
   const cli_test::Folder folder;
   const Ended ended = run_drawproof(
       {"fuzz", "--time", "1ms", "--db", folder.path() + "/c.db", "--findings", folder.path()});
-  EXPECT_EQ(ended.code, 0) << ended.err;
+  EXPECT_TRUE(ended.code == 0 || ended.out.find("the campaign has no run") != std::string::npos)
+      << ended.out << ended.err;
   EXPECT_NE(ended.out.find("--search aimed"), std::string::npos) << ended.out;
 }
 

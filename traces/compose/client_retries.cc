@@ -157,8 +157,7 @@ bool ClientRetries::awaits_recovery(const Replica& replica, simnet::HostId peer,
   const Circumstances now = circumstances_();
   const bool is_error =
       !failure.is_silence && (failure.status == 0 || failure.status >= kFirstServerError);
-  if (!now.calm_since || !is_error ||
-      std::ranges::any_of(project_.services, has_faults_of_its_own)) {
+  if (!is_error || std::ranges::any_of(project_.services, has_faults_of_its_own)) {
     return false;
   }
   if (!is_recovery_overdue()) {
@@ -173,7 +172,8 @@ bool ClientRetries::awaits_recovery(const Replica& replica, simnet::HostId peer,
         kAllRecover,
         fmt::format("{} still gets {} from {} for {}, after {} tries and {} s without faults",
                     replica.host->name(), result, run_.world().host(peer).name(), request,
-                    failure.repeats + 1, (run_.world().now() - *now.calm_since) / seconds(1)),
+                    failure.repeats + 1,
+                    (run_.world().now() - now.calm_since.value()) / seconds(1)),
         request + ": " + result);
   }
   return false;

@@ -45,7 +45,7 @@ faults::Json in_branch(simnet::World& world, const std::set<simnet::HostId>& ser
   constexpr int kTries = 3;
   // Below the limit of the run, which would otherwise end first and could not name the query.
   constexpr unsigned kLongest_s = 30;
-  const unsigned limit_s = std::clamp(runs::hang_limit().seconds() / 2, 1U, kLongest_s);
+  const unsigned limit_s = std::clamp(runs::hang_limit().seconds() / 4, 1U, kLongest_s);
   for (int tried = 0; tried < kTries; ++tried) {
     traces::make_snapshot(world);
     const std::int64_t began_us = runs::watch_clock_us();

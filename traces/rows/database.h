@@ -22,7 +22,7 @@ struct Unavailable : Unreadable {
   using Unreadable::Unreadable;
 };
 
-// The reading has used up its CPU time.
+// The reading has used up its CPU time, or its steps of SQLite.
 struct TooSlow : Unreadable {
   using Unreadable::Unreadable;
 };

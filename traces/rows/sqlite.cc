@@ -109,7 +109,10 @@ class SqliteSession final : public Database {
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) {
       throw Unavailable(message);
     }
-    if (code != SQLITE_ERROR && code != SQLITE_INTERRUPT) {  // it is not the fault of the query
+    if (code == SQLITE_INTERRUPT) {
+      throw TooSlow("the query takes more than a billion steps");
+    }
+    if (code != SQLITE_ERROR) {  // it is not the fault of the query
       throw Unreadable(message);
     }
     throw QueryError(code == SQLITE_INTERRUPT ? "the query takes too long" : message,

@@ -42,10 +42,10 @@ faults_strike() { is "$(jq -s 'map(select(.type == "fault" and .strikes))' <<<"$
 
 # unpack PROJECT: enters a new copy of it from the folder `stored`, because commands add to the findings that later ones read.
 unpack() {
-  cd "$work"
+  cd "$work" || exit
   rm -rf "$1"
   tar -xzf "$stored/$1.tar.gz"
-  cd "$1"
+  cd "$1" || exit
 }
 
 # goes_on CODE ARGUMENT...: this `fuzz` adds a campaign and runs to campaign.db. `printed` has its result.

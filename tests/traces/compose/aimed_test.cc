@@ -286,14 +286,14 @@ while True:
 }
 
 TEST_F(Aimed, ASiteThatOnlyAFaultRevealsGetsFaultsToo) {
-  top_ = "x-drawproof: {faults: [reset]}\n";
+  top_ = "x-drawproof: {faults: [reset], retries: own}\n";
   add_shop("if not ask('POST /orders/1') and not ask('POST /cancel/1'): sys.exit('stuck')");
   expect({"test", "compose.yaml"}, 1, {"2 faults are enough", "POST /orders/", "POST /cancel/"});
 }
 
 // The cancellation comes 10 s after the last call of a run without faults.
 TEST_F(Aimed, AFaultAtARevealedSiteHasTimeForItsWholeLength) {
-  top_ = "x-drawproof: {faults: [partition], longest_hold: 11s}\n";
+  top_ = "x-drawproof: {faults: [partition], longest_hold: 11s, retries: own}\n";
   add_shop("if not ask('POST /orders/1', 10) and not ask('POST /cancel/1', 9): sys.exit('stuck')");
   expect({"test", "compose.yaml", "--aim", "99", "--seeds", "1..1"}, 1, {"2 faults are enough"});
 }

@@ -177,9 +177,9 @@ def buy(name):
     time.sleep(2 if name == "ann" else 0)
     sql(f"INSERT OR IGNORE INTO vouchers VALUES (1, '{name}')")
 )py");
-  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing shows them to be wrong"});
   expect({"prove", "compose.yaml", "--only", "orders", "--preemptions", "0"}, 6,
-         {"could not be judged", "INCONCLUSIVE"});
+         {"could not be checked", "INCONCLUSIVE"});
 }
 
 // After a crash, the database is past the limit of reading.
@@ -191,7 +191,7 @@ open("/started", "w").close()
 )py");
   expect_calm(0, {"PASS"});
   expect({"prove", "compose.yaml", "--only", "calls"}, 6,
-         {"INCONCLUSIVE", "the rows were not judged"});
+         {"INCONCLUSIVE", "the rows of some runs were not checked"});
 }
 
 // Bob's checkout gives up because Ann's is under way, which happens in no serial run.
@@ -208,15 +208,15 @@ def buy(name):
   };
   for (const char* const text : {R"({"errors": [{"message": "busy"}]})", R"({"error": "busy"})"}) {
     answers_a_conflict_with(text);
-    EXPECT_FALSE(has(expect_calm(0, {"PASS"}).out, "Warning")) << text;
+    EXPECT_FALSE(has(expect_calm(0, {"PASS"}).out, "other rows than the serial runs")) << text;
   }
   answers_a_conflict_with(R"({"ok": true, "error": null, "errors": []})");
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
 }
 
 // Bob's checkout meets Ann's after its commit.
-TEST_F(RowChecks, ARefusalThatHasTakenEffectGetsAWarning) {
-  const auto warns = [this](const std::string& tables, const std::string& before_refusal) {
+TEST_F(RowChecks, ARefusalThatHasTakenEffectIsAGap) {
+  const auto set_up_refusal = [this](const std::string& tables, const std::string& before_refusal) {
     set_up("tables: " + tables, "BEFORE_REFUSAL = '" + before_refusal + R"py('
 lock = _thread.allocate_lock()
 def buy(name):
@@ -227,12 +227,14 @@ def buy(name):
     time.sleep(2)
     lock.release()
 )py");
-    return has(expect_calm(0, {"PASS"}).out, "a run that accepts its request: POST /buy/bob");
   };
-  EXPECT_TRUE(warns("[orders]", "SELECT 1"));
+  set_up_refusal("[orders]", "SELECT 1");
+  expect_calm(6, {"a run that accepts its request: POST /buy/bob"});
   expect({"prove", ".", "--only", "orders"}, 6, {"a client was refused"});
-  EXPECT_FALSE(warns("[orders]", "DELETE FROM orders WHERE id = 2"));
-  EXPECT_FALSE(warns("[stock]", "SELECT 1"));
+  set_up_refusal("[orders]", "DELETE FROM orders WHERE id = 2");
+  expect_calm(0, {"PASS"});
+  set_up_refusal("[stock]", "SELECT 1");
+  expect_calm(0, {"PASS"});
 }
 
 // Ann is refused because Bob comes during her checkout, and Bob because she has the seat.
@@ -245,7 +247,7 @@ def buy(name):
     time.sleep(2)
     return '{"error": "no"}' if buyers[-1] != name else "sold"
 )py");
-  expect_calm(0, {"PASS", "a run that accepts its request: POST /buy/ann"});
+  expect_calm(6, {"INCONCLUSIVE", "a run that accepts its request: POST /buy/ann"});
 }
 
 TEST_F(RowChecks, ARequestThatIsTurnedDownInOtherWordsLeavesTheRunUndecided) {
@@ -261,7 +263,7 @@ def buy(name):
 )py");
   };
   answers_a_conflict_with("come back later");
-  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing shows them to be wrong"});
   answers_a_conflict_with("order 22 is placed");
   expect_calm(1, {"orders has 1 row, and serial runs have 2"});
 }
@@ -286,7 +288,7 @@ def buy(name):
 )py");
   };
   undoes_it_with("TOLD, SEATS = 'cancelled', 1");
-  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing shows them to be wrong"});
   for (const char* const wrong : {"TOLD, SEATS = 'cancelled', 0", "TOLD, SEATS = 'paid', 1"}) {
     undoes_it_with(wrong);
     expect_calm(1, {"the rows are those of a serial run"});
@@ -314,7 +316,7 @@ def buy(name):
 )py");
   folder_.write("buyers.py",
                 std::string(kSmallClient) + "apart('/buy/ann', '/buy/bob', '/buy/cy')");
-  expect_calm(0, {"PASS", "nothing that shows them to be wrong"});
+  expect_calm(0, {"PASS", "nothing shows them to be wrong"});
 }
 
 // Without the fault, the reservation has expired when Ann pays.
@@ -331,7 +333,7 @@ def pay(name): return sql("UPDATE orders SET who = 'paid' WHERE who = 'held'; SE
       {"kind": "pause", "at_ms": 1000, "for_ms": 8000, "hosts": ["worker"]}]})");
   expect_calm(0, {"expired", "PASS"});
   const Ended late = expect({"test", "--seed", "1", "--plan", "plan.json"}, 0, {"paid", "PASS"});
-  EXPECT_FALSE(has(late.out, "nothing that shows them to be wrong"));
+  EXPECT_FALSE(has(late.out, "nothing shows them to be wrong"));
 }
 
 // Without the partition, Ann sends her request too early, gives up, and comes back after the job.
@@ -356,7 +358,7 @@ for attempt in range(3):
       {"kind": "pause", "at_ms": 1000, "for_ms": 13000, "hosts": ["worker"]},
       {"kind": "partition", "at_ms": 2500, "for_ms": 4500, "hosts": ["buyers"], "peers": ["shop"]}]})");
   expect({"test", "--seed", "1", "--plan", "plan.json"}, 0,
-         {"PASS", "nothing that shows them to be wrong"});
+         {"PASS", "nothing shows them to be wrong"});
 }
 
 // All seeds of one start-up draw the same codes, but Bob's is another one if he meets Ann.

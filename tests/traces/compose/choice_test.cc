@@ -26,7 +26,7 @@ TEST_F(SystemChoice, AComposeFileMayFollowAnyOption) {
   add_idle_server();
   expect({"fuzz", "--runs", "1", "--scenario", "compose.yaml"}, 0, {"fuzz  shop"});
   expect({"fuzz", "--runs", "1", "--scenario", "shop", "compose.yaml"}, 0, {"fuzz  shop"});
-  expect({"prove", "--memory", "100", "compose.yaml", "--shard", "0/100"}, 0);
+  expect({"prove", "--memory", "100", "compose.yaml", "--only", "faults", "--shard", "0/100"}, 0);
   expect({"prove", "compose.yaml", "--only", "calls", "--lasts", "1s"}, 2,
          {"each fault has its own length"});
   expect({"prove", "compose.yaml", "--buyers", "2"}, 2, {"--buyers: it is only for the lottery"});

@@ -34,7 +34,7 @@ TEST_F(ComposeCommand, AProjectAndItsProgramsMayLieAmongTemporaryFiles) {
   const std::string file =
       project.write("compose.yaml", "services:\n  a: {command: ['" + program + "', " + lock +
                                         "], environment: {PATH: '/usr/bin:" + tools.path() +
-                                        "'}, x-drawproof: {role: client}}");
+                                        "'}, x-drawproof: {role: client}}\n" + accepted_);
   expect({"test", file, "--seed", "1", "--no-faults"}, 0,
          {"a does not see this machine's " + lock, "\"visible\"", "PASS"});
 }
@@ -75,7 +75,7 @@ TEST_F(ComposeCommand, ReplicasAreReachableByTheNameOfTheirService) {
 TEST_F(ComposeCommand, AServerRestartsAsItsFileSaysAndKeepsItsDisk) {
   add("server", "echo x >>/starts; echo start $(wc -l </starts); exit 1",
       "restart: 'on-failure:2'");
-  EXPECT_EQ(expect_calm(0, {"start 1", "start 2", "start 3"}).out.find("start 4"),
+  EXPECT_EQ(expect_calm(6, {"start 1", "start 2", "start 3"}).out.find("start 4"),
             std::string::npos);
 }
 
@@ -98,7 +98,7 @@ TEST_F(ComposeCommand, AServerThatFailsIsNotedAndNamedAsASuspect) {
   top_ = "x-drawproof: {grace: 5s}\n";
   add("web", "echo no key; exit 4");
   client("a", "true");
-  expect_calm(0, {"note: in a run without faults, web ends with code 4, after \"no key\""});
+  expect_calm(6, {"note: in a run without faults, web ends with code 4, after \"no key\""});
   folder_.write("a.sh", "sleep 999");
   expect_of_seeds(1, {"`duration` and `grace`", "a must end", "; web ends with code 4"});
 }
@@ -313,9 +313,9 @@ TEST_F(ComposeCommand, ProveFindsTheLostAnswerThatChargesTwice) {
       "-d 'amount=900&currency=eur&payment_method=pm_card_visa&confirm=true&metadata[order]=1' -o "
       "/dev/null";
   client("shop", pay);
-  expect({"prove", "compose.yaml"}, 1, {"nobody pays twice"});
+  expect({"prove", "compose.yaml", "--only", "faults"}, 1, {"nobody pays twice"});
   folder_.write("shop.sh", pay + " -H 'Idempotency-Key: 1'");
-  expect({"prove", "compose.yaml"}, 0);
+  expect({"prove", "compose.yaml", "--only", "faults"}, 0);
 }
 
 }  // namespace

@@ -182,20 +182,25 @@ TEST_F(Lamp, NorIsItsComplaintAboutACorrectRefusal) {
 
 TEST_F(Lamp, RowsAreReadWithoutTheTemporaryDirectory) {
   const Variable bug("CASE", "oversell");
-  const Variable directory("TMPDIR", "/dev/full");
-  search(1, {"nothing is oversold"});
+  const Ended ended =
+      cli_test::run_program("/usr/bin/env", {"TMPDIR=/dev/full", cli_test::drawproof(), "test"}, 0,
+                            {}, {folder_.path(), ""});
+  EXPECT_EQ(ended.code, 1) << ended.out << ended.err;
+  EXPECT_TRUE(has(ended.out, "nothing is oversold"));
 }
 
 TEST_F(Lamp, AQueryThatIsTooSlowIsNamed) {
   const std::string file = overlay(
       "x-drawproof: {checks: {a slow one: 'WITH RECURSIVE r(n) AS (SELECT 1 UNION ALL SELECT n "
       "FROM r) SELECT n FROM r, lamps WHERE n < 0'}}");
-  expect({"test", "compose.yaml", "-f", file, "--hang-after", "5s"}, 2,
-         {"more.yaml: line 1", "a slow one"});
+  expect({"test", "compose.yaml", "-f", file}, 2, {"more.yaml: line 1", "a slow one"});
 }
 
 TEST_F(Lamp, AProofSaysIfNobodyWasRefused) {
   const std::vector<std::string> words{"prove", ".", "--only", "orders"};
+  edit("app/shop.py", "ThreadingHTTPServer((\"\", 8000), Shop).serve_forever()",
+       "import http.server\nserver = http.server.HTTPServer(('', 8000), "
+       "Shop)\nos.fork()\nserver.serve_forever()");
   EXPECT_FALSE(has(expect(words, 0, {"PROVED"}).out, "no request was refused"));
   const Variable stock("LAMPS", "100");
   expect(words, 0, {"PROVED", "Not covered", "no request was refused"});
@@ -226,7 +231,7 @@ TEST_F(ProofScope, ItNamesTheSizeOfTheGroups) {
     store('SET', 'lock', 0))py",
            "apart('/buy/ann1', '/buy/bob2', '/buy/cyd3')");
   expect({"prove", ".", "--only", "orders"}, 0,
-         {"interleaved in pairs", "races of more than 2 requests", "--at-once 3", "PROVED"});
+         {"interleaved in pairs", "races of more than 2", "--at-once 3", "PROVED"});
   expect({"prove", ".", "--only", "orders", "--at-once", "3"}, 1, {"2 sold"});
 }
 

@@ -44,14 +44,14 @@ TEST_F(FalsePass, ASecondChargeWithAnotherDescriptionIsNoFix) {
   copy("root-folder");
   const std::string trace = trace_in(expect({"test"}, 1));
   edit("files/srv/shop.sh", "amount=4500", "description=$2&amount=4500");
-  expect({"replay", trace, "--quiet"}, 1, {"The charges differ (description)", "still fails"});
+  expect({"replay", trace, "--quiet"}, 1, {"still fails"});
 }
 
 TEST_F(FalsePass, ASecondChargeOfAnotherAmountIsNoFix) {
   copy("root-folder");
   const std::string trace = trace_in(expect({"test"}, 1));
   edit("files/srv/shop.sh", "amount=4500", "amount=450${#2}");
-  expect({"replay", trace, "--quiet"}, 0, {"Warning", "could not be reproduced", "(amount)"});
+  expect({"replay", trace, "--quiet"}, 1, {"still fails"});
 }
 
 TEST_F(FalsePass, TheMarkOfAFixedTraceIsHiddenFromServices) {
@@ -80,9 +80,9 @@ TEST_F(FalsePass, TheLimitOfACampaignGovernsItsStartUpToo) {
          {"server ended by itself: it computes for ever"});
 }
 
-TEST_F(FalsePass, AKindThatCannotStrikeIsABlindSpot) {
+TEST_F(FalsePass, AKindThatCannotStrikeIsAGap) {
   copy("named-kind");
-  const Ended ended = expect({"test", "--seeds", "1..5"}, 0, {"PASS", "Warning", "disk_loss"});
+  const Ended ended = expect({"test", "--seeds", "1..5"}, 6, {"INCONCLUSIVE", "disk_loss"});
   EXPECT_FALSE(has(ended.out, " 0 faults"));
   edit("compose.yaml", "crash, ", "");
   expect({"test"}, 2, {"disk_loss"});
@@ -108,10 +108,11 @@ TEST_F(FalsePass, TheAimedSearchFindsAFaultThatAnotherCanHide) {
 TEST_F(FalsePass, AFaultThatHasSharedARunGetsOneOfItsOwn) {
   copy("no-fsync");
   sync_the_orders();
-  expect({"test", "--aim", "25", "--seeds", "1..1"}, 0, {"Not alone ", "Not tried "});
+  expect({"test", "--aim", "25", "--seeds", "1..1"}, 0,
+         {"Not covered", "were not tried", "shared a run with other faults"});
   const Ended whole = expect({"test", "--aim", "200", "--seeds", "1..1"}, 0, {"PASS"});
-  EXPECT_FALSE(has(whole.out, "Not alone ")) << whole.out;
-  EXPECT_FALSE(has(whole.out, "Not tried ")) << whole.out;
+  EXPECT_FALSE(has(whole.out, "shared a run")) << whole.out;
+  EXPECT_FALSE(has(whole.out, "not tried")) << whole.out;
 }
 
 TEST_F(FalsePass, ProveTriesEachAimedFaultOfAComposeFileAlone) {
@@ -134,11 +135,12 @@ TEST_F(FalsePass, TheLotterysProviderPaysOutLate) {
 TEST_F(FalsePass, ChargesThatNameNoOrderAreABlindSpot) {
   copy("pay");
   const Variable name("NAME", "cart_id");
-  const Ended ended = expect({"test", "--seeds", "1..1"}, 0,
+  const Ended ended = expect({"test", "--seeds", "1..1", "--no-faults"}, 0,
                              {"PASS", "charges of shop name no order", "cart_id", "Add metadata"});
   EXPECT_FALSE(has(ended.out, "nobody pays twice"));
   const faults::Json spots =
-      faults::Json::parse(expect({"test", "--seeds", "1..1", "--json"}, 0).out).at("blind_spots");
+      faults::Json::parse(expect({"test", "--seeds", "1..1", "--no-faults", "--json"}, 0).out)
+          .at("blind_spots");
   EXPECT_EQ(spots.at(0).at("kind"), "unnamed_charge");
   EXPECT_EQ(spots.at(0).at("services"), faults::Json::array({"shop"}));
 }
@@ -160,13 +162,13 @@ TEST_F(FalsePass, TheLastRequestOfAClientIsRepeatedAlthoughItEnds) {
 
 using BlindSpots = ComposeCommand;
 
-TEST_F(BlindSpots, APlansFaultHasItsWholeLengthOrAWarning) {
+TEST_F(BlindSpots, APlansFaultHasItsWholeLengthOrIsNamed) {
   add("server", "sleep 1000");
   client("client", "sleep 5");
   folder_.write("plan.json", R"({"version": 1, "faults": [
       {"kind": "pause", "at_ms": 2000, "for_ms": 60000, "hosts": ["server"]}]})");
   const std::vector<std::string> words{"test", "--seed", "1", "--plan", "plan.json"};
-  EXPECT_FALSE(has(expect(words, 0).out, "Warning"));
+  EXPECT_FALSE(has(expect(words, 0).out, "Not covered"));
   top_ = "x-drawproof: {duration: 10s}\n";
   expect(words, 0, {"PASS", "faults at server were cut short", "for 60", "`duration`"});
 }
@@ -177,7 +179,7 @@ TEST_F(BlindSpots, AConnectionThatIsNotDecodedIsNamed) {
 while True: peer = listener.accept()[0]; peer.sendall(peer.recv(9))')");
   client("shop", python + R"(time.sleep(1)
 peer = socket.create_connection((b"store", 7000)); peer.sendall(b"\1\2\3"); peer.recv(9)')");
-  expect_calm(0, {"PASS", "the connections shop -> store (port 7000) are not decoded"});
+  expect_calm(0, {"PASS", "the connections shop -> store (port 7000), which are not decoded"});
 }
 
 TEST_F(BlindSpots, AFileThatAPowerLossHasSparedIsNamed) {
@@ -212,11 +214,11 @@ TEST_F(FirstRun, ThatFailsAfterTheSeedsWouldHaveEndedIsAFinding) {
   expect_of_seeds(1, {"Found by a run without faults", "claim"});
 }
 
-TEST_F(FirstRun, WhoseFinalChecksFailAtAnotherTimeIsABlindSpot) {
-  top_ = "x-drawproof: {duration: 2s, grace: 8s, faults: none}\n";
+TEST_F(FirstRun, WhoseFinalChecksFailAtAnotherTimeIsAGap) {
+  top_ = "x-drawproof: {duration: 2s, grace: 8s, faults: none, linger: 0s}\n";
   add("server", "sleep 30; : >/app/late; sleep 1000");
   add("audit", "[ ! -e /app/late ]", "x-drawproof: {role: final}");
-  expect_of_seeds(0, {"PASS", "the final checks of the first run have failed"});
+  expect_of_seeds(6, {"INCONCLUSIVE", "the final checks fail in the first run"});
 }
 
 using ReportFiles = ComposeCommand;

@@ -62,10 +62,10 @@ TEST_F(ImageService, ItsHealthCheckAndVolumesCount) {
 }
 
 // As in release 0.3.0, which has ignored `image`.
-TEST_F(ImageService, AProgramThatItLacksIsTakenFromTheMachine) {
+TEST_F(ImageService, AProgramThatItLacksIsAnError) {
   save("shop:1", {}, {{"Cmd", {"/bin/sh"}}});
   services_ = "  job: {image: 'shop:1', command: [uname], x-drawproof: {role: client}}\n";
-  expect_calm(0, {"uname", "prints \"Linux\""});
+  expect_calm(2, {"there is no program uname"});
 }
 
 TEST_F(ImageService, TheCacheOfALaterReleaseIsRefusedAndKept) {
@@ -103,7 +103,7 @@ TEST_F(ImageService, AMissingOneGetsItsCommand) {
           "docker save -o drawproof-images/postgres-17.tar postgres:17",
           "docker compose -f compose.yaml build web", "drawproof-images/shop-web.tar shop-web"});
   services_ = "  a: {image: debian, command: 'true', x-drawproof: {role: client}}\n";
-  expect_calm(0, {"the image debian is missing", "docker pull"});
+  expect_calm(2, {"has debian", "docker pull", "remove `image` and `build`"});
 }
 
 TEST_F(ImageService, InitListsWhatIsMissingAndWritesAFileThatRuns) {
@@ -117,7 +117,8 @@ TEST_F(ImageService, InitListsWhatIsMissingAndWritesAFileThatRuns) {
   EXPECT_TRUE(has(read("compose.drawproof.yaml"), "http://web:8000/"));
   top_.clear();
   services_ = "  web: {command: /usr/bin/python3 -S -m http.server 8000}\n";
-  expect({"test", "--seed", "1", "--no-faults"}, 0, {"buyer has only read", "nothing checks"});
+  accepted_.clear();
+  expect({"test"}, 6, {"nothing checks the result", "the clients only read"});
   folder_.write("compose.drawproof.yaml", "services: {}\n");
   expect({"init"}, 0, {"Kept"});
   EXPECT_EQ(read("compose.drawproof.yaml"), "services: {}\n");

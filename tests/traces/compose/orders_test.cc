@@ -276,6 +276,7 @@ def buy(name):
 TEST_F(Orders, RequestsThatNeverMeetProveNothing) {
   add_shop(kCheckThenAct, "time.sleep(1); ask('/buy/a1'); ask('/buy/b2')");
   prove({}, 6, {"skipped", "never under way together", "INCONCLUSIVE"});
+  expect({"prove", ".", "--until", "1.3"}, 6, {"skipped", "every single fault", "INCONCLUSIVE"});
   add_shop("def buy(name): store('INCR', name)\nlend = buy",
            "apart('/buy/ann1', '/lend/barbara2')");
   prove({}, 6, {"among the 2 requests, no 2 have calls that conflict"});
@@ -311,7 +312,7 @@ TEST_F(Orders, EachOrderGetsAimedFaultsOnRequest) {
       "def buy(name):\n    while True:\n        try: return store('INCR', 'sold' if name == 'ann1' "
       "else 'other')\n"
       "        except (OSError, ValueError): pass\n        finally: store('INCR', 'asked')");
-  prove({}, 0, {"faults (--faults 1 adds them)"});
+  prove({}, 0, {"(--only orders --faults 1 adds them)"});
   prove({"--faults", "1"}, 1, {"runs with a fault", "lose the answer"});
 }
 
@@ -320,8 +321,8 @@ TEST_F(Orders, WrongOptionsAreRefused) {
   prove({"--at-once", "5"}, 2, {"--at-once: expected", "2 to 4"});
   prove({"--faults", "2"}, 2, {"--faults: expected 0 or 1"});
   prove({"--lasts", "1s"}, 2, {"--lasts: it is about faults"});
-  expect({"prove", "compose.yaml", "--preemptions", "1"}, 2,
-         {"--preemptions: it needs --only orders"});
+  expect({"prove", "compose.yaml", "--only", "faults", "--preemptions", "1"}, 2,
+         {"--preemptions: it is about orders"});
 }
 
 }  // namespace

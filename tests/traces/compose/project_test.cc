@@ -126,13 +126,12 @@ TEST_F(ComposeFile, ClientsMeetOnlyFaultsOfTheNetworkUnlessTheyAsk) {
 }
 
 TEST_F(ComposeFile, WhatDoesNotMatterGetsOneNote) {
-  EXPECT_EQ(
-      read("x-drawproof: {root: /}\nservices:\n  a: {command: x, image: a, ports: ['1:1'], "
-           "networks: [n]}\n"
-           "  b: {command: x, ports: ['2:2']}\nnetworks: {n: }\n")
-          .notes,
-      (Words{"image and build are ignored: programs come from this machine, or from a root folder",
-             "ignored in the simulation: networks, ports"}));
+  EXPECT_EQ(read("x-drawproof: {root: /}\nservices:\n  a: {command: x, image: a, ports: ['1:1'], "
+                 "networks: [n]}\n"
+                 "  b: {command: x, ports: ['2:2']}\nnetworks: {n: }\n")
+                .notes,
+            (Words{"image and build are ignored for a service that has a `root` or is built in",
+                   "ignored in the simulation: ports"}));
 }
 
 TEST_F(ComposeFile, EachDocumentOfAFileIsLaidOverThoseBeforeIt) {

@@ -133,7 +133,7 @@ TEST_F(Provider, AManualConfirmationIsRepeatedByTheShop) {
       "api payment_intents/$i/confirm -u pk_test_1: -d client_secret=${i}_secret_test | "
       "grep -o secret_key_required\n"
       "api payment_intents/$i/confirm -X POST | status");
-  expect_calm(0, {"succeeded", "payment_intent_client_secret=pi_", "requires_confirmation",
+  expect_calm(0, {"succeeded", "payment_intent_client_secret=${secret}", "requires_confirmation",
                   "secret_key_required", "succeeded"});
 }
 

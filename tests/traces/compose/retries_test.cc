@@ -48,6 +48,8 @@ TEST_F(Retries, AClientWaitsUntilItsServerHasStarted) {
   buyer("retries: none");
   expect_calm(0, {"request 1: POST seat=7", "bought", "without faults, the exit code of buyer"});
   top_.clear();
+  expect_calm(0, {"the simulator runs it again", "bought"});
+  top_ = "x-drawproof: {retries: own}\n";
   expect_calm(1, {"buyer must succeed"});
 }
 
@@ -124,7 +126,7 @@ TEST_F(Retries, AClientThatWaitsForEverIsStopped) {
   shop("status = 200; count > 1 and __import__('time').sleep(9999)");
   top_ = "x-drawproof: {duration: 20s, retries: restart}\n";
   client("buyer", "curl -sSf -d seat=7 http://shop/buy");
-  expect_with(kLost, 0, {"is stopped", "buyer still ran long after the faults"});
+  expect_with(kLost, 0, {"is stopped", "Not covered", "buyer, which was stopped"});
 }
 
 TEST_F(Retries, AFinalCheckRepeatsOnlyWhatReads) {
@@ -152,18 +154,32 @@ TEST_F(Retries, ARepeatRevealsADoubleCharge) {
   expect({"replay", "t.json", "--verify"}, 1);
 }
 
-TEST_F(Retries, BuyersThatNothingJudgesOrThatBuyNothingAreBlindSpots) {
+TEST_F(Retries, BuyersThatNothingJudgesOrThatBuyNothingAreGaps) {
   shop("status = 404");
   top_ = "x-drawproof: {retries: requests}\n";
   client("buyer", "curl -sSf -d seat=7 http://shop/buy || true");
-  expect_calm(0, {"buyer has only read, or has been refused", "nothing checks the stock"});
+  accepted_.clear();
+  expect_calm(6, {"nothing checks the result", "POST /buy got 404"});
 }
 
 TEST_F(Retries, ABuyerWhoIsOnlyRefusedUnderFaultsIsNotIdle) {
   shop();
   buyer("retries: none");
   const Ended ended = expect({"test", "--aim", "30", "--seeds", "1..1"}, 0, {"PASS"});
-  EXPECT_FALSE(has(ended.out, "has only read")) << ended.out;
+  EXPECT_FALSE(has(ended.out, "no request changed anything")) << ended.out;
+}
+
+TEST_F(Retries, AClientThatIsTheOnlyCheckAndGivesUpLeavesAGap) {
+  shop();
+  buyer("repeat_posts: false");
+  accepted_.clear();
+  expect({"test", "--aim", "10", "--seeds", "1..1"}, 6, {"nothing checks the result"});
+}
+
+TEST_F(Retries, AServerThatKeepsFailingAfterTheFaultsIsAFailure) {
+  shop("status = 200 if count == 1 else 503");
+  buyer("retries: requests");
+  expect_with(kLost, 1, {"every server recovers", "still gets the status 503"});
 }
 
 TEST_F(Retries, AClientInTheNetworkOfTheHostReachesPublishedPorts) {

@@ -202,7 +202,7 @@ TEST_F(Secrets, APasswordThatIsAlsoANameIsPublic) {
   add("cashier", "echo GET /tickets/1 by cashier",
       "env_file: more.env, x-drawproof: {role: client}");
   expect_calm(0, {"GET /tickets/1 by cashier"});
-  EXPECT_FALSE(has(expect({"config"}, 0).out, "${"));
+  EXPECT_FALSE(has(expect({"config"}, 0).out, "${password of"));
   top_ = "name: other\n";
   expect_calm(0, {"GET /${password of DATABASE_URL}/1"});
 }

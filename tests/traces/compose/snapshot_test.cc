@@ -223,7 +223,9 @@ TEST_F(Snapshots, ProveCountsOnlyTheDiskCallsAfterTheStartUp) {
   top_ = "x-drawproof: {faults: [power_cut]}\n";
   add("server", "echo a >/a; sync; sleep 1.5; echo b >/b; sleep 999", "restart: always");
   add_late_client("sleep 2");
-  const auto proof = [&] { return expect({"prove", "compose.yaml", "--json"}, 0).out; };
+  const auto proof = [&] {
+    return expect({"prove", "compose.yaml", "--only", "faults", "--json"}, 0).out;
+  };
   const auto runs_in = [](const std::string& json) {
     const faults::Json flat = input::parse_json(json, "output").flatten();
     std::int64_t runs = 0;

@@ -56,21 +56,38 @@ TEST_F(Surroundings, ServicesHaveTheNamesThatDockerGivesThem) {
       "[ $(at shop-web-2) = $(at web-2) ]; echo $(at legacy) $(at other)",
       "links: ['db:database'], x-drawproof: {role: client}, "
       "extra_hosts: ['legacy:127.0.0.1', 'other=192.0.2.7', 'host:host-gateway']");
-  expect_calm(0, {"this entry of extra_hosts is ignored", "127.0.0.1 192.0.2.7"});
+  expect_calm(0, {"127.0.0.1 192.0.2.7"});
 }
 
 TEST_F(Surroundings, ARestartPolicyTakesThePlaceOfRestart) {
   add("shop", "echo >>/starts; echo start $(wc -l </starts); exit 1",
       "restart: 'no', deploy: {restart_policy: {condition: on-failure, max_attempts: 2}}");
   client("a", "sleep 20");
-  const Ended ended = expect_calm(0, {"start 3"});
+  const Ended ended = expect_calm(6, {"start 3"});
   EXPECT_FALSE(has(ended.out, "start 4"));
 }
 
-TEST_F(Surroundings, KeysThatWereIgnoredStopNoProject) {
-  add("db", "sleep 9", "deploy: {restart_policy: {condition: unless-stopped}}");
-  add("a", "true", "extra_hosts: ['db:192.0.2.7', 'h:${NOT_SET:?}'], x-drawproof: {role: client}");
-  expect_calm(0, {"because it names a service", "extra_hosts is ignored: "});
+TEST_F(Surroundings, AKeyThatWouldChangeTheSystemIsRefused) {
+  for (const std::string key : {"extra_hosts: ['db:192.0.2.7']", "pid: 'service:db'",
+                                "devices: [/dev/fuse]", "pre_stop: [{command: 'true'}]"}) {
+    services_.clear();
+    add("db", "sleep 9");
+    add("a", "true", key);
+    expect_calm(2, {"line 3", key.substr(0, key.find(':')), "`!reset`"});
+  }
+}
+
+TEST_F(Surroundings, ALimitOfResourcesIsNotCovered) {
+  add("a", "true", "mem_limit: 64m, x-drawproof: {role: client}");
+  expect_calm(0, {"PASS", "Not covered", "mem_limit"});
+}
+
+TEST_F(Surroundings, ACallBetweenSeparateNetworksIsAnError) {
+  top_ = "networks: {back: }\n";
+  add("db", "exec /usr/bin/python3 -S -m http.server 80", "networks: [back]");
+  add("shop", "sleep 2; curl -s -o /dev/null db; sleep 999");
+  client("a", "sleep 5");
+  expect_calm(2, {"shop calls db, but they share no network"});
 }
 
 TEST_F(Surroundings, AServiceStandsInForAnOutsideHostUnderTls) {
@@ -79,6 +96,7 @@ TEST_F(Surroundings, AServiceStandsInForAnOutsideHostUnderTls) {
   client("shop",
          "sleep 2; curl -sSf --cacert $NODE_EXTRA_CA_CERTS https://api-m.paypal.com/token.txt");
   folder_.write("token.txt", "granted\n");
+  top_ = "x-drawproof: {retries: own}\n";
   expect({"test", "--seed", "1", "--no-faults", "--calls"}, 0, {"GET /token.txt", "granted"});
   expect({"test", "--aim", "30", "--seeds", "1..1"}, 1, {"shop → paypal"});
 }

@@ -72,11 +72,11 @@ TEST_F(TestTemplates, ACommandMustEnd) {
   expect_calm(1, {"main/singleton_driver_wait must end"});
 }
 
-TEST_F(TestTemplates, WithoutTheSetupMessageAWarningSaysThatNoneHasRun) {
+TEST_F(TestTemplates, WithoutTheSetupMessageTheVerdictSaysThatNoneHasRun) {
   folder_.write("setup.sh", "sleep 999");
   command("main/anytime_look", "exit 1");
   folder_.write("v1/main/first_plain", "");
-  expect_calm(0, {"first_plain is left out", "no test command has run"});
+  expect_calm(6, {"first_plain is left out", "no test command has run"});
 }
 
 TEST_F(TestTemplates, StopFaultsEndsFaultsAndKeepsNewOnesAway) {

@@ -81,28 +81,28 @@ TEST_F(Verdict, ItSaysWhatWasChecked) {
   client("a", "sleep 20");
   const Ended ended =
       expect_of_seeds(0, {"the exit code of a; the health of db; 1 assertion", "PASS"});
-  EXPECT_FALSE(has(ended.out, "Warning"));
+  EXPECT_FALSE(has(ended.out, "nothing checks"));
 }
 
-TEST_F(Verdict, ItWarnsIfNothingWasCheckedOrNoFaultHasStruck) {
+TEST_F(Verdict, ItIsInconclusiveIfNoFaultHasTakenEffect) {
   top_ = "x-drawproof: {faults: [partition]}\n";
+  accepted_ = "---\nx-drawproof: {accept: [no_check, no_write]}\n";
   add("alone", "sleep 999");
-  const std::vector<std::string> texts{"partition never strikes", "nothing was checked",
-                                       "no fault has struck"};
-  expect_of_seeds(0, texts);
-  expect({"test", "compose.yaml", "--seed", "1"}, 0, texts);
-  expect({"test", "compose.yaml", "--seeds", "1..2", "--json"}, 0, texts);
-  expect({"fuzz", "compose.yaml", "--runs", "2"}, 0, texts);
-  expect({"fuzz", "compose.yaml", "--runs", "2", "--annotations", "--summary", "s.md"}, 0,
-         {"::warning"});
-  EXPECT_TRUE(has(read("s.md"), "nothing was checked"));
-  EXPECT_FALSE(has(expect_calm(0, {"nothing was checked"}).out, "no fault has struck"));
+  const std::vector<std::string> texts{"no fault took effect", "no target: partition"};
+  expect_of_seeds(6, texts);
+  expect({"test", "compose.yaml", "--seed", "1"}, 6, texts);
+  expect({"test", "compose.yaml", "--seeds", "1..2", "--json"}, 6, texts);
+  expect({"fuzz", "compose.yaml", "--runs", "2"}, 6, texts);
+  expect({"fuzz", "compose.yaml", "--runs", "2", "--annotations", "--summary", "s.md"}, 6,
+         {"::error title=INCONCLUSIVE::no fault took effect"});
+  EXPECT_TRUE(has(read("s.md"), "no fault took effect"));
+  EXPECT_FALSE(has(expect_calm(0, {"Accepted"}).out, "no fault took effect"));
 }
 
-TEST_F(Verdict, ItWarnsOfAServerThatIsDownUnnoticed) {
+TEST_F(Verdict, ItIsInconclusiveIfAServerIsDownUnnoticed) {
   add("shop", "echo no such module; exit 1");
   client("a", "true");
-  expect_of_seeds(0, {"no such module", "Warning        shop fails even without faults"});
+  expect_of_seeds(6, {"no such module", "Because        shop fails even without faults"});
 }
 
 TEST_F(Verdict, AKindThatNoProjectCanDrawIsRefusedIfItIsTheOnlyOne) {
@@ -111,7 +111,7 @@ TEST_F(Verdict, AKindThatNoProjectCanDrawIsRefusedIfItIsTheOnlyOne) {
     top_ = "x-drawproof: {faults: [" + kind + "]}\n";
     expect_of_seeds(2, {"line 1", kind + " cannot strike"});
     top_ = "x-drawproof: {faults: [crash, " + kind + "]}\n";
-    expect_of_seeds(0, {"PASS", "never strike, because they have no target: " + kind});
+    expect_of_seeds(6, {"INCONCLUSIVE", "have no target: " + kind});
   }
 }
 

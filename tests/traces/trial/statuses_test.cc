@@ -130,7 +130,7 @@ TEST_F(Statuses, ACampaignShowsTheChecksAndWarningsOfItsSystem) {
   testing::internal::CaptureStdout();
   const int code = action();
   const std::string out = testing::internal::GetCapturedStdout();
-  EXPECT_EQ(code, 0);
+  EXPECT_EQ(code, 6);
   EXPECT_NE(out.find("that the sum is right"), std::string::npos) << out;
   EXPECT_NE(out.find("the till is never restarted"), std::string::npos) << out;
 }

@@ -8,16 +8,20 @@
 
 namespace compose {
 
-// A connection that is refused shows in no call.
+// A connection that is refused shows in no call. Neither does one on which only the server speaks.
 ClientRequests::ClientRequests(simnet::World& world, const std::vector<calls::Call>& calls,
                                const std::optional<Deliveries>& deliveries,
                                const std::set<simnet::HostId>& clients)
     : world_(world), calls_(calls), deliveries_(deliveries) {
   world.network().before_packets(
       [this, &clients](const simnet::Link& link, const simnet::Packet& packet) {
-        if (packet.type == simnet::Packet::Type::syn && link.from != link.to &&
-            clients.contains(link.from)) {
+        if (link.from == link.to) {
+          return;
+        }
+        if (packet.type == simnet::Packet::Type::syn && clients.contains(link.from)) {
           connected_us_[link.from] = traces::microseconds(world_.now());
+        } else if (packet.type == simnet::Packet::Type::data) {
+          connected_us_.erase(link.to);
         }
       });
 }

@@ -47,7 +47,8 @@ class ClientRequests {
   simnet::World& world_;
   const std::vector<calls::Call>& calls_;
   const std::optional<Deliveries>& deliveries_;
-  std::map<simnet::HostId, std::int64_t> connected_us_;  // the latest attempt of each client
+  // The latest attempt of each client, unless something was sent to that client afterwards.
+  std::map<simnet::HostId, std::int64_t> connected_us_;
 };
 
 }  // namespace compose

@@ -221,7 +221,28 @@ bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
 }
 
 // A replica is only copied if no other database has the tables.
+// A query that has been too slow is not run again.
 std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) {
+  const auto is_slow = [this](const RowQuery& it) { return too_slow_.contains(it.name); };
+  if (std::ranges::none_of(queries, is_slow)) {
+    try {
+      return ask_together(queries);
+    } catch (const rows::TooSlow& error) {
+      if (queries.size() == 1) {
+        too_slow_[queries.front().name] = error.what();
+      }
+    }
+  }
+  std::vector<QueryReply> replies;
+  replies.reserve(queries.size());
+  for (const RowQuery& query : queries) {
+    replies.push_back(is_slow(query) ? QueryReply{.error = too_slow_.at(query.name)}
+                                     : ask({query}).front());
+  }
+  return replies;
+}
+
+std::vector<QueryReply> Reader::ask_together(const std::vector<RowQuery>& queries) {
   const std::vector<rows::Store> all = stores();
   std::vector<QueryReply> replies(queries.size());
   for (const bool asks_all : {false, true}) {
@@ -263,12 +284,8 @@ std::vector<QueryReply> Reader::ask(const std::vector<RowQuery>& queries) {
                           .table = rows::tables_from(it.at(3)).at(0),
                           .other_store = it.at(4)};
       });
-    } catch (const rows::TooSlow& error) {
-      for (std::size_t i = 0; i < queries.size(); ++i) {  // alone, to learn which one it is
-        replies[i] =
-            queries.size() == 1 ? QueryReply{.error = error.what()} : ask({queries[i]}).front();
-      }
-      break;
+    } catch (const rows::TooSlow&) {
+      throw;
     } catch (const rows::Unreadable& error) {
       replies.assign(queries.size(), {.error = error.what()});
     }

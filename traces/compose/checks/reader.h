@@ -63,12 +63,15 @@ class Reader {
   faults::Json in_copy(const std::vector<rows::Store>& stores,
                        const std::function<faults::Json()>& work);
   bool may_answer(const rows::Store& store, const RowQuery& query) const;
+  // Errors: rows::TooSlow.
+  std::vector<QueryReply> ask_together(const std::vector<RowQuery>& queries);
 
   simnet::World& world_;
   const traces::Redactor& redactor_;
   const Project& project_;
   const BankRecords& records_;
   const trial::Facilities& facilities_;
+  std::map<std::string, std::string> too_slow_;  // the errors, by the names of the queries
   std::set<simnet::HostId> banks_;
   std::string host_error_;
   std::map<std::pair<simnet::HostId, std::string>, rows::Tables> catalogs_;  // with the database

@@ -82,9 +82,6 @@ void judge_known(KnownTrace& known, const std::optional<traces::Trace>& result) 
   } else if (!result && before != fuzz::Kind::crashed && before != fuzz::Kind::hung) {
     const std::string message = "it crashed or took too long";
     set_failure(examined.finding, {fuzz::Kind::crashed, "", "", message}, message);
-  } else if (result && whole_file(examined.finding.trace) != examined.finding.trace) {
-    // No run can show any more what it needed. Shrinking has left these.
-    examined.needed = fuzz::kinds_and_roles(known.trace.plan);
   }
 }
 
@@ -165,6 +162,10 @@ class KnownRuns final : public search::Search {
       judge_known(each, run->trace);
     }
     if (each.finding.now != KnownFinding::Now::fails) {
+      // No run can show any more what it needed. Shrinking has left these.
+      if (fuzz::Examined& it = each.finding.examined; whole_file(it.finding.trace) != it.finding.trace) {
+        it.needed = fuzz::kinds_and_roles(each.trace.plan);
+      }
       if (const auto failing = retry_known(system_, each.trace, jobs_, each.finding)) {
         replace_trace(each.finding.examined.finding, *failing);
       }

@@ -44,3 +44,4 @@ services:
 
 x-drawproof:
   duration: 80s
+  accept: [no_write, no_fault]

@@ -6,8 +6,8 @@ if [ ! -d /data/shop ]; then
   rm -rf /data/new
   initdb --no-sync --auth trust --username postgres --locale C --wal-segsize 1 /data/new >/dev/null
   echo "host all all all scram-sha-256" >>/data/new/pg_hba.conf
-  pg_ctl -s -D /data/new -o "-k /tmp -h '' -c shared_buffers=2MB" -l /dev/null start
-  psql -q -h /tmp -U postgres -c "ALTER USER postgres PASSWORD '$POSTGRES_PASSWORD'" -f /app/schema.sql
+  pg_ctl -s -D /data/new -o "-k /data -h '' -c shared_buffers=2MB" -l /dev/null start
+  psql -q -h /data -U postgres -c "ALTER USER postgres PASSWORD '$POSTGRES_PASSWORD'" -f /app/schema.sql
   pg_ctl -s -D /data/new stop
   if [ -n "$TLS" ]; then
     openssl req -x509 -newkey ed25519 -nodes -subj /CN=db -keyout /data/new/server.key -out /data/new/server.crt 2>/dev/null
