@@ -31,8 +31,8 @@ TEST(ReportPage, SaysWhyAFindingFailsAndWhetherItStillDoes) {
   EXPECT_EQ(run_program(buggy, {"report", db, "-o", then}).code, 0);
   EXPECT_EQ(run_drawproof({"report", db, "-o", now}).code, 0);
   EXPECT_NE(text_of(then).find(" under key "), std::string::npos);
-  EXPECT_EQ(text_of(then).find("holds with this program"), std::string::npos);
-  EXPECT_NE(text_of(now).find("Its trace holds with this program."), std::string::npos);
+  EXPECT_EQ(text_of(then).find("could not be reproduced"), std::string::npos);
+  EXPECT_NE(text_of(now).find("could not be reproduced"), std::string::npos);
   EXPECT_EQ(run_drawproof({"report", db, "-o", now}).code, 2);  // it exists
 }
 
@@ -87,6 +87,9 @@ TEST(KnownFindings, AreTriedFirstByAnotherProgram) {
   const Ended mended = run_drawproof(fuzz("c.db"));
   EXPECT_EQ(mended.code, 0) << mended.out;
   EXPECT_NE(mended.out.find("tried again, 0 still fail"), std::string::npos) << mended.out;
+  // Its faults come at fixed times, so any edit may have moved what they meet.
+  EXPECT_NE(mended.out.find("Not reproduced "), std::string::npos) << mended.out;
+  EXPECT_EQ(mended.out.find("Fixed "), std::string::npos) << mended.out;
 }
 
 }  // namespace

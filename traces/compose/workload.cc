@@ -36,12 +36,12 @@ bool is_observing_checker(const Replica& replica) {
          (replica.has_used_network || std::ranges::any_of(replica.service.sources, has_new_file));
 }
 
-// What a server sends in an unknown protocol may go to a database.
+// What is sent in an unknown protocol may go to a database.
 bool may_store_unseen(const Workload& workload) {
   return std::ranges::any_of(workload.calls, [&](const calls::Call& call) {
     return call.protocol == calls::Protocol::unknown && call.caller != call.callee &&
            call.request_transfer.sent_us >= traces::microseconds(workload.from) &&
-           service_at(workload.replicas, call.caller).role == Role::server;
+           service_at(workload.replicas, call.caller).role != Role::final;
   });
 }
 

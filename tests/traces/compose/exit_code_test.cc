@@ -34,6 +34,18 @@ TEST_F(Lamp, TheCorrectShopPassesAndAcceptsNoGap) {
   EXPECT_FALSE(has(ended.out, "Accepted") || has(ended.out, "Because")) << ended.out;
 }
 
+TEST_F(Lamp, AShortRangeOfSeedsGoesOnUntilAFaultTakesEffect) {
+  const std::string file = overlay("x-drawproof: {faults: [crash], linger: 0s}");
+  std::int64_t most_seeds = 0;
+  for (const char* const seeds : {"1..1", "2..2", "3..3"}) {
+    const faults::Json json = faults::Json::parse(
+        expect({"test", "compose.yaml", "-f", file, "--seeds", seeds, "--json"}, 0).out);
+    EXPECT_GT(json.at("faults"), 0);
+    most_seeds = std::max(most_seeds, json.at("seeds").get<std::int64_t>());
+  }
+  EXPECT_GT(most_seeds, 1);
+}
+
 TEST_F(Lamp, ADatabaseThatIsGoneAfterTheFaultsIsAFailure) {
   const Variable bug("CASE", "bad_recovery");
   const Variable restart("RESTART", "no");

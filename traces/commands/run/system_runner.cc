@@ -128,6 +128,7 @@ class SystemRunner final : public Runner {
     if (failed) {
       add(swept, sweep_of_first_run(*failed, {}));
     }
+    go_on_until_a_fault(how, on_run, swept);
     return swept;
   }
 
@@ -183,6 +184,23 @@ class SystemRunner final : public Runner {
     Swept swept = search::sweep(*seeds_, how, on_run);
     add(swept, aimed.swept);
     return swept;
+  }
+
+  // A few seeds may all lack a fault that takes effect, and a verdict must not rest on that chance.
+  void go_on_until_a_fault(SweepOptions how, const OnRun& on_run, Swept& swept) const {
+    constexpr std::uint64_t kMostSeeds = 20;
+    fuzz::Evidence evidence = evidence_of(system_);
+    evidence.note_faults(swept.faults);
+    if (options_.has_no_faults || selection_.plan ||
+        !has_kind(evidence.conclusion(kHolds).gaps, traces::BlindSpot::Kind::no_fault)) {
+      return;
+    }
+    while (swept.seeds < kMostSeeds && swept.faults == 0 && swept.findings.empty() &&
+           !terminal::interrupted()) {
+      how.first = ++how.last;
+      ++swept.seeds;
+      add(swept, search::sweep(*seeds_, how, on_run));
+    }
   }
 
   // By default they come only before a search, and not before seeds that somebody has named. Null:
