@@ -25,6 +25,8 @@ constexpr std::array kWordings{
     Wording{
         "unchecked_rows", "the clients change rows, but nothing checks them: {1}",
         "Add `checks` or `tables` for stock and money, or a final service that asks the system"},
+    Wording{"failed_write", "a request of the clients never succeeds, even without faults: {1}",
+            "Correct its route or its credentials"},
     Wording{"empty_table", "each check reads a table that has no row, even after the clients: {1}",
             "Let the clients take the path that writes it"},
     Wording{"no_fault", "no fault took effect", "See `faults` in x-drawproof, or run more seeds"},

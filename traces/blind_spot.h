@@ -20,6 +20,7 @@ struct BlindSpot {
     no_check,             // none
     no_write,             // none; what the clients did instead
     unchecked_rows,       // none; a table or database that was written
+    failed_write,         // none; the request and its status
     empty_table,          // none; that table
     no_fault,             // none
     impossible_kind,      // none; the kind of fault

@@ -221,7 +221,10 @@ class EveryOption : public testing::Test {
       return;
     }
     // The Compose project has no requests, so a search of their orders is incomplete.
-    const bool orders_requests = line.find("--only orders") != std::string::npos;
+    const bool orders_requests =
+        line.find("--only orders") != std::string::npos ||
+        (line.starts_with("prove") && line.find("--only") == std::string::npos &&
+         std::filesystem::exists(folder_.file("compose.yaml")));
     EXPECT_EQ(ended.code, orders_requests ? 6 : 0) << line << "\n" << ended.out << ended.err;
     for (const std::string& word : words_of(line)) {
       if (word.starts_with("new")) {
@@ -306,7 +309,8 @@ TEST_F(EveryOption, WorksForAComposeFile) {
                         {"--path", "bank"},
                         {"--also", "numbers"}}};
   folder_.write("compose.yaml", R"(name: shop
-x-drawproof: {duration: 4s, grace: 12s, faults: [crash]}
+x-drawproof: {duration: 4s, grace: 12s, faults: [crash], linger: 0s,
+              accept: [no_check, no_write, no_fault]}
 services:
   server: {command: "sh -c 'while :; do echo >/file; sleep 1; done'", restart: always}
   audit:

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "traces/compose/checks/serial_check.h"
+#include "traces/compose/compose.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
 #include "traces/compose/places.h"
@@ -10,8 +12,10 @@
 #include "traces/compose/side_process.h"
 #include "traces/compose/unseen.h"
 #include "traces/compose/workload.h"
+#include "traces/plain_text.h"
 #include "traces/rows/subject.h"
 #include "traces/text.h"
+#include "traces/trial/bank.h"
 #include "traces/writer.h"
 
 namespace compose {
@@ -22,6 +26,44 @@ constexpr simnet::Duration kRestartDelay = std::chrono::seconds(1);
 // Grows when a file is written or made.
 std::uint64_t changes_of(const simnet::Disk& disk) {
   return disk.stats().writes + disk.files().size();
+}
+
+std::uint64_t disk_changes_of_servers(const Replicas& replicas) {
+  std::uint64_t changes = 0;
+  for (const Replica& replica : replicas) {
+    if (const simnet::Disk* const disk = replica.host->used_disk();
+        disk != nullptr && replica.service.role == Role::server) {
+      changes += disk->stats().writes;
+    }
+  }
+  return changes;
+}
+
+// The check that the trace has failed, if the project has it no longer. Then a pass shows no fix.
+std::string lost_check(const Project& project, const traces::Trace& trace) {
+  const std::string& property = trace.verdict.property;
+  const auto has_service = [&](const auto& is_it) {
+    return std::ranges::any_of(project.services, is_it);
+  };
+  const auto is_its_service = [&](const Service& it) {
+    return property == it.name + " must succeed" && it.role != Role::server;
+  };
+  const auto is_its_check = [&](const RowQuery& it) {
+    return traces::plain_text(project.redactor.redacted(it.name)) == property;
+  };
+  bool is_lost = false;
+  if (property == kRowsAreSerial) {
+    is_lost = project.tables.empty();
+  } else if (property == trial::kNobodyPaysTwice) {
+    is_lost = !has_service(&Service::is_bank);
+  } else if (property.ends_with(" must succeed")) {
+    is_lost = property.find('/') == std::string::npos &&
+              !has_service(is_its_service);  // a test command has a "/"
+  } else if (trace.scenario.value(kScenarioMember, faults::Json::object())
+                 .contains(rows::kSubjectMember)) {
+    is_lost = std::ranges::none_of(project.checks, is_its_check);
+  }
+  return is_lost ? property : "";
 }
 
 bool restarts_after(int code, const Replica& server) {
@@ -99,6 +141,11 @@ void Scene::add(const Service& service) {
 void Scene::attach(const trial::Facilities& facilities) {
   checks_.emplace(run_, project_, containers_.bank_watch().records(), facilities, is_first_run());
   calls_ = &facilities.watch.live().calls();
+  if (const std::string lost = lost_check(project_, facilities.recipe); !lost.empty()) {
+    blind_spots_.insert(
+        {.kind = traces::BlindSpot::Kind::other,
+         .subject = fmt::format("the project no longer has the check \"{}\"", lost)});
+  }
 }
 
 ClientRetries::Circumstances Scene::circumstances() const {
@@ -296,6 +343,7 @@ void Scene::start(Replica& replica) {
 
 void Scene::observe_first_client() {
   observed_->first_client = run_.world().now();
+  disk_changes_before_clients_ = disk_changes_of_servers(replicas_);
   for (const Replica& replica : replicas_) {
     if (const guests::Started* const guest = guest_of(replica.host->name())) {
       observed_->start_up_calls[replica.service.name] = guest->system_calls();
@@ -463,15 +511,16 @@ void Scene::end() {
     judge_stopped_servers();
   }
   if (is_first_run() && checks_) {
-    observed_->of_workload =
-        blind_spots_of({.project = project_,
-                        .replicas = replicas_,
-                        .calls = *calls_,
-                        .from = observed_->first_client.value_or(simnet::Time()),
-                        .changes = checks_->changes(),
-                        .has_charges = containers_.bank_watch().has_seen_a_charge(),
-                        .checks_itself = checks_itself()},
-                       run_);
+    observed_->of_workload = blind_spots_of(
+        {.project = project_,
+         .replicas = replicas_,
+         .calls = *calls_,
+         .from = observed_->first_client.value_or(simnet::Time()),
+         .changes = checks_->changes(),
+         .has_charges = containers_.bank_watch().has_seen_a_charge(),
+         .has_changed_a_disk = disk_changes_of_servers(replicas_) != disk_changes_before_clients_,
+         .checks_itself = checks_itself()},
+        run_);
     if (observed_->cannot_start.empty()) {
       observed_->cannot_start = call_across_networks(replicas_, *calls_);
     }

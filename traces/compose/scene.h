@@ -69,7 +69,8 @@ class Scene final : public trial::ProgramScene {
   std::optional<Checks> checks_;  // null: nothing needs them
   simnet::Time start_up_ended_{};
   std::optional<simnet::Time> calm_since_;
-  traces::BlindSpots blind_spots_;                   // about the clients
+  traces::BlindSpots blind_spots_;  // those that no other part keeps
+  std::uint64_t disk_changes_before_clients_ = 0;
   const std::vector<calls::Call>* calls_ = nullptr;  // with `checks_`
   bool has_started_a_client_ = false;
 };

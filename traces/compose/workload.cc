@@ -1,6 +1,7 @@
 #include "traces/compose/workload.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include "traces/calls/sql_effects.h"
@@ -56,6 +57,7 @@ struct Responses {
   bool has_accepted_any = false;
   bool has_accepted_write = false;
   bool has_refusal = false;
+  bool has_only_redirects = true;      // among the accepted writes
   const calls::Call* write = nullptr;  // the last request that asks for one
 };
 
@@ -71,9 +73,13 @@ Responses responses_in(const Workload& workload) {
     seen.write = writes ? &call : seen.write;
     seen.has_accepted_any = seen.has_accepted_any || is_accepted(call);
     seen.has_accepted_write = seen.has_accepted_write || (writes && is_accepted(call));
-    // Only HTTP says "no" in a way that is known.
-    seen.has_refusal = seen.has_refusal || call.protocol != calls::Protocol::http ||
-                       (writes && !is_accepted(call));
+    const bool is_http = call.protocol == calls::Protocol::http;
+    const bool is_redirect = is_http && call.answer && status_of(call) / 100 == 3;
+    seen.has_only_redirects =
+        seen.has_only_redirects && (!writes || !is_accepted(call) || is_redirect);
+    // Only HTTP says "no" in a way that is known, and a redirect may mean either.
+    seen.has_refusal =
+        seen.has_refusal || !is_http || (writes && (!is_accepted(call) || is_redirect));
   }
   return seen;
 }
@@ -95,9 +101,13 @@ std::string why_nothing_changed(const Workload& workload, const Responses& seen)
                                    : "no request of a client was accepted";
     }
   }
-  if (!has_changes && workload.changes.has_database && !workload.checks_itself &&
-      !may_store_unseen(workload)) {
-    return "no database has committed a change";
+  if (!has_changes && !workload.checks_itself && !may_store_unseen(workload)) {
+    if (workload.changes.has_database) {
+      return "no database has committed a change";
+    }
+    if (seen.has_only_redirects && !workload.has_changed_a_disk) {
+      return "each write was redirected, and no server has written a file";
+    }
   }
   const auto reads_bank = [](const RowQuery& it) {
     return it.sql.find("bank_") != std::string::npos;
@@ -106,9 +116,37 @@ std::string why_nothing_changed(const Workload& workload, const Responses& seen)
       workload.has_charges && (!workload.project.tables.empty() ||
                                std::ranges::any_of(workload.project.checks, reads_bank));
   if (workload.project.has_row_checks() && !workload.changes.concerns_a_check && !checks_charges) {
-    return "no commit changed a table that `checks` or `tables` name";
+    return "no commit changed a table that `checks` or `tables` name (if a job does that later, "
+           "make `rest` longer)";
   }
   return {};
+}
+
+// The writes of clients that only ever get an error which says that they were not served. A login
+// that succeeds must not hide that no purchase does.
+std::set<std::string> failed_writes(const Workload& workload) {
+  constexpr std::array kNotServed{401, 403, 404, 405};
+  constexpr int kFirstServerError = 500;
+  std::map<std::string, std::string> errors;  // by operation; empty: it has had another response
+  for (const calls::Call& call : workload.calls) {
+    if (call.protocol != calls::Protocol::http || !call.answer || call.request.writes.empty() ||
+        service_at(workload.replicas, call.caller).role != Role::client) {
+      continue;
+    }
+    std::string& error =
+        errors.try_emplace(call.request.operation, call.answer->status).first->second;
+    if (status_of(call) < kFirstServerError &&
+        std::ranges::count(kNotServed, status_of(call)) == 0) {
+      error.clear();
+    }
+  }
+  std::set<std::string> failed;
+  for (const auto& [operation, error] : errors) {
+    if (!error.empty()) {
+      failed.insert(fmt::format("{} got {}", operation, error));
+    }
+  }
+  return failed;
 }
 
 // One call is one step for the aimed search, whatever the database does inside it.
@@ -144,6 +182,10 @@ traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& ru
   traces::BlindSpots spots;
   if (const std::string why = why_nothing_changed(workload, seen); !why.empty()) {
     spots.insert({.kind = SpotKind::no_write, .subject = run.cleaned(why)});
+  } else if (const std::set<std::string> failed = failed_writes(workload); !failed.empty()) {
+    for (const std::string& request : failed) {
+      traces::add(spots, {{.kind = SpotKind::failed_write, .subject = run.cleaned(request)}});
+    }
   } else if (!workload.changes.empty_tables.empty() && !has_other_check) {
     for (const std::string& table : workload.changes.empty_tables) {
       spots.insert({.kind = SpotKind::empty_table, .subject = run.cleaned(table)});

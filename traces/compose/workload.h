@@ -19,7 +19,8 @@ struct Workload {
   simnet::Time from;  // the start of the first client
   Changes changes;
   bool has_charges = false;
-  bool checks_itself = false;  // by assertions, test commands or a history
+  bool has_changed_a_disk = false;  // a server, since then
+  bool checks_itself = false;       // by assertions, test commands or a history
 };
 
 // `run`: for Run::cleaned().

@@ -141,6 +141,21 @@ TEST_F(Lamp, AcceptedRequestsThatCommitNothingTestNothing) {
   search(6, {"no database has committed a change"});
 }
 
+TEST_F(Lamp, AWriteThatSucceedsDoesNotHideOneThatNeverDoes) {
+  edit("plain-curl.yaml", "sleep 2;", "sleep 2; curl -s -X POST shop:8000/pay;");
+  search(6, {"never succeeds", "POST /pay got 404", "accept: [failed_write]"}, {"plain-curl.yaml"});
+}
+
+TEST_F(Lamp, RemovingACheckFixesNothing) {
+  const Variable bug("CASE", "oversell");
+  std::filesystem::create_directory(folder_.file("drawproof-regressions"));
+  expect({"test", "--seed", "1", "--no-faults", "--save-trace", "drawproof-regressions/t.json"}, 1);
+  edit("compose.yaml", "nothing is oversold: SELECT stock FROM lamps WHERE stock < 0",
+       "other: SELECT 1 FROM lamps WHERE id < 0");
+  expect({"test", "--regressions", "drawproof-regressions", "--seeds", "1..1"}, 6,
+         {"could not be reproduced", "no longer has the check \"nothing is oversold\""});
+}
+
 TEST_F(Lamp, ACampaignKeepsItsOwnGapsAndTakesNoOthers) {
   const std::vector<std::string> options{"--runs", "2", "--seed-base", "1"};
   const auto fuzz = [&](const std::string& text, int code) {

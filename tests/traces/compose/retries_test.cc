@@ -162,6 +162,14 @@ TEST_F(Retries, BuyersThatNothingJudgesOrThatBuyNothingAreGaps) {
   expect_calm(6, {"nothing checks the result", "POST /buy got 404"});
 }
 
+TEST_F(Retries, BuyersWhoAreOnlyRedirectedBuyNothing) {
+  shop("status = 302");
+  buyer("retries: requests");
+  add("audit", "curl -s shop", "x-drawproof: {role: final}");
+  accepted_.clear();
+  expect_calm(6, {"each write was redirected"});
+}
+
 TEST_F(Retries, ABuyerWhoIsOnlyRefusedUnderFaultsIsNotIdle) {
   shop();
   buyer("retries: none");

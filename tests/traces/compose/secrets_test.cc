@@ -102,16 +102,27 @@ TEST_F(Secrets, TheUsualFormsOfSettingsAndCommandsAreKnown) {
 requirepass LEAK2madeup
 define('DB_PASSWORD', 'LEAK3madeup');
 {"user": "ada", "db_secret": "LEAK4$x{y", "api_key": "LEAK5madeup"}
+MAIL_PASSWORD = os.environ.get('MAIL', 'LEAK9madeup')
+<password>LEAK10madeup</password> <property name="password" value="LEAK11madeup"/>
+pass: >-
+  LEAK12madeup
 password = read_from_vault
 )");
+  folder_.write(".pgpass", "db:5432:shop:ada:LEAK13madeup\n");
+  folder_.write("api_key.txt", "LEAK14madeup\n");
+  top_ = "configs: {inline: {content: 'password = LEAK15madeup'}}\n";
   services_ = R"(  job:
-    command: [sh, -c, 'cat /app/settings.txt; echo "$$@" | tr " :=" "\n"', sh, -u, 'ada:LEAK6madeup',
+    configs: [inline]
+    healthcheck: {test: 'true --password LEAK16madeup'}
+    command: [sh, -c, 'cd /app; cat settings.txt .pgpass api_key.txt /inline; echo; echo "$$@" | tr " :=" "\n"', sh, -u, 'ada:LEAK6madeup',
               -H, 'Authorization: Bearer LEAK7madeupmadeup', --password=LEAK8madeup]
     volumes: [.:/app]
     x-drawproof: {role: client}
 )";
   const Ended ended = expect_calm(0, {"ada", "password = read_from_vault"});
   EXPECT_FALSE(has(ended.out, "LEAK")) << ended.out;
+  const std::string printed = expect({"config"}, 0).out;
+  EXPECT_FALSE(has(printed, "LEAK")) << printed;
 }
 
 TEST_F(Secrets, DecodingAFormDoesNotRevealOne) {

@@ -80,7 +80,7 @@ TEST_F(TestTemplates, WithoutTheSetupMessageTheVerdictSaysThatNoneHasRun) {
 }
 
 TEST_F(TestTemplates, StopFaultsEndsFaultsAndKeepsNewOnesAway) {
-  top_ = "x-drawproof: {duration: 30s, faults: [crash, partition]}\n";
+  top_ = "x-drawproof: {duration: 30s, faults: [crash, partition], retries: own}\n";
   services_ = "  bank: {x-drawproof: {builtin: bank, faults: all}}\n";
   client("buyer",
          "set -e; sleep 10; $STOP 15; sleep 2\n"

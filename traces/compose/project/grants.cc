@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <sstream>
 
 #include "system/input/nearest.h"
 #include "traces/compose/project/entries.h"
@@ -22,6 +23,13 @@ void note_secret(Reading& reading, const std::string& name, const std::string& s
 
 void note_secret_of_file(Reading& reading, const std::string& name, std::string content) {
   note_secret(reading, name, "secret " + name, std::move(content));
+}
+
+// `keys`: those that declare a config with `content`.
+void note_secrets_of_config(const Value& keys) {
+  std::istringstream lines(keys["content"].text());
+  std::ranges::move(secrets_in_settings(keys.key, lines, keys.reading.listed),
+                    std::back_inserter(keys.reading.secrets_of_files));
 }
 
 // `keys`: those that declare a secret or a config. Null: its variable is not set.
@@ -81,6 +89,7 @@ void grant(const Value& item, const Value& declared, Service& service) {
     service.program.files[entry.target] = *value;
   } else if (keys["content"] && !is_secret) {
     service.program.files[entry.target] = keys["content"].text();
+    note_secrets_of_config(keys);
   } else if (keys["external"]) {
     keys["external"].fail("only an engine has its content. In a further Compose file, write  " +
                           item.key + ": {" + entry.source + ": !override {file: ./FILE}}");
@@ -100,6 +109,11 @@ void note_declared_secrets(const Value& top) {
                           input::read_text_file(file.path(file.text()), kLargestFile_bytes));
     } else if (keys["environment"]) {
       value_from_environment(keys, true);
+    }
+  }
+  for (const Value& keys : top["configs"].members()) {
+    if (keys["content"]) {
+      note_secrets_of_config(keys);
     }
   }
 }

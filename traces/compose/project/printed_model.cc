@@ -127,6 +127,8 @@ Json json_of_service(const Value& keys) {
   Service& service = keys.reading.project.services.emplace_back();
   service.name = keys.key;
   service.program.arguments = json.value("command", Words());
+  service.health =
+      HealthCheck{.command = json.value(Json::json_pointer("/healthcheck/test"), Words())};
   Words& entries = service.program.environment.emplace();
   for (const auto& [name, value] : environment) {
     entries.push_back(name + "=" + value.value_or(""));

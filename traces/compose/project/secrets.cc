@@ -153,7 +153,7 @@ std::string literal_after(const std::string& line, std::size_t begin, std::size_
   const std::string gap = line.substr(end, first - end);
   const bool is_quoted = gap.size() > 1 && (gap.back() == '"' || gap.back() == '\'');
   const std::size_t last =
-      is_quoted ? line.find(gap.back(), first) : line.find_first_of(" \t;&\"'", first);
+      is_quoted ? line.find(gap.back(), first) : line.find_first_of(" \t;&<\"'", first);
   std::string value = line.substr(first, last - first);
   const bool is_expression =
       is_quoted
@@ -166,6 +166,16 @@ std::string literal_after(const std::string& line, std::size_t begin, std::size_
   return !is_expression && is_literal && value.size() >= kShortest_bytes ? value : "";
 }
 
+// In PASSWORD = getenv("X", "WORD"), name="password" value="WORD" and "tokens": ["WORD"].
+Words quoted_tokens_in(const std::string& rest_of_line) {
+  Words tokens = split_at('"', traces::escaped(rest_of_line, {{'\'', "\""}}));
+  std::erase_if(tokens, [](const std::string& it) {
+    return !looks_random(it, kDistinctive_bytes) || !has_any(it, islower) ||
+           it.find_first_of(" ${(),:") != std::string::npos;
+  });
+  return tokens;
+}
+
 // `source`: names those that have no name of their own.
 std::vector<Secret> secrets_in_line(const std::string& line, const std::string& source) {
   constexpr std::size_t kToken_bytes = 2 * kDistinctive_bytes;
@@ -176,7 +186,7 @@ std::vector<Secret> secrets_in_line(const std::string& line, const std::string& 
   for (auto at = line.begin(); (at = std::find_if(at, line.end(), is_in_name)) != line.end();) {
     const auto begin = std::exchange(at, std::find_if_not(at, line.end(), is_in_name));
     const std::string name(begin, at);
-    const bool is_password = traces::names_a_password(name);
+    const bool is_password = traces::names_a_password(name) || calls::lower_case(name) == "pass";
     const bool is_token = name == "Bearer" || (is_secret_name(name) &&
                                                !calls::lower_case(name).starts_with("idempotency"));
     if (!is_password && !is_token && name != "-u") {
@@ -192,6 +202,10 @@ std::vector<Secret> secrets_in_line(const std::string& line, const std::string& 
       }
     } else if (is_password ? !value.empty() : looks_random(value, kToken_bytes)) {
       secrets.push_back({is_named ? name : source, value, !is_named});
+    } else if (is_password || name.ends_with("tokens")) {
+      for (const std::string& token : quoted_tokens_in({at, line.end()})) {
+        secrets.push_back({name, token});
+      }
     }
   }
   Words parts = traces::known_keys_in(line);
@@ -232,7 +246,9 @@ void add_secrets_of_services(const std::vector<Service>& services, const Values&
         }
       }
     }
-    const std::string command = fmt::to_string(fmt::join(service.program.arguments, " "));
+    const std::string command =
+        fmt::format("{} ; {}", fmt::join(service.program.arguments, " "),
+                    fmt::join(service.health ? service.health->command : Words(), " "));
     std::ranges::move(secrets_in_line(command, "the command of " + service.name),
                       std::back_inserter(of_services));
   }
@@ -346,32 +362,43 @@ std::vector<Secret> secrets_in_file(const std::string& name, const std::string& 
   return secrets;
 }
 
+std::vector<Secret> secrets_in_settings(const std::string& name, std::istream& lines,
+                                        const SecretNames& listed) {
+  constexpr std::size_t kLongestLine_bytes = 4096;
+  const bool is_pgpass = name.ends_with("pgpass");
+  std::vector<Secret> secrets;
+  std::string above;  // a key of YAML whose value stands in the next line
+  bool is_in_private_key = false;
+  for (std::string line; std::getline(lines, line) && line.find('\0') == std::string::npos;) {
+    line.resize(std::min(line.find_last_not_of('\r') + 1, kLongestLine_bytes));
+    std::ranges::move(secrets_in_line(above + line, name), std::back_inserter(secrets));
+    const std::size_t last = line.find_last_not_of(" |>-");
+    above = last != std::string::npos && line[last] == ':' ? line.substr(0, last + 1) : "";
+    const std::string value = is_pgpass ? line.substr(line.rfind(':') + 1) : line;
+    const bool is_bare = is_secret_name(name) && looks_random(line, kDistinctive_bytes) &&
+                         line.find_first_of(" \t:;(\"'") == std::string::npos &&
+                         std::min(line.find('='), line.size()) + 2 >= line.size();
+    if (line.find("PRIVATE KEY-----") != std::string::npos) {
+      is_in_private_key = line.starts_with("-----BEGIN");
+    } else if ((is_in_private_key || is_pgpass || is_bare) && !is_common(value)) {
+      secrets.push_back({name, value, true});
+    }
+  }
+  std::erase_if(secrets, [&](const Secret& it) { return listed.not_secret.contains(it.variable); });
+  return secrets;
+}
+
 void hide_secrets_of_file(const std::string& path, const SecretNames& listed,
                           traces::Redactor& redactor) {
   constexpr std::uintmax_t kLargest_bytes = 256 << 10;
-  constexpr std::size_t kLongestLine_bytes = 4096;
   constexpr std::array kOfLibraries{"/node_modules/", "/vendor/", "/site-packages/"};
   const auto is_below = [&](const char* folder) { return path.find(folder) != std::string::npos; };
   if (std::error_code error; std::ranges::any_of(kOfLibraries, is_below) ||
                              std::filesystem::file_size(path, error) > kLargest_bytes) {
     return;
   }
-  const std::string file = std::filesystem::path(path).filename();
-  std::vector<Secret> secrets;
   std::ifstream lines(path);
-  bool is_in_private_key = false;
-  for (std::string line; std::getline(lines, line) && line.find('\0') == std::string::npos;) {
-    line.resize(std::min(line.find_last_not_of('\r') + 1, kLongestLine_bytes));
-    std::ranges::copy_if(
-        secrets_in_line(line, file), std::back_inserter(secrets),
-        [&](const Secret& it) { return !listed.not_secret.contains(it.variable); });
-    if (line.find("PRIVATE KEY-----") != std::string::npos) {
-      is_in_private_key = line.starts_with("-----BEGIN");
-    } else if (is_in_private_key && !is_common(line)) {
-      secrets.push_back({file, line, true});
-    }
-  }
-  add_to(redactor, secrets);
+  add_to(redactor, secrets_in_settings(std::filesystem::path(path).filename(), lines, listed));
 }
 
 traces::Redactor redactor_of(const std::vector<Secret>& secrets) {

@@ -2,6 +2,8 @@
 // has the rules.
 #pragma once
 
+#include <iosfwd>
+
 #include "traces/compose/project/project.h"
 
 namespace compose {
@@ -20,8 +22,11 @@ std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& 
 // All of the content, and each password within it.
 std::vector<Secret> secrets_in_file(const std::string& name, const std::string& content);
 
-// For a file that a service opens, such as its settings. Only what looks like a password or a key
-// counts.
+// Of a file of settings or source code. Only what looks like a password or a key counts.
+std::vector<Secret> secrets_in_settings(const std::string& name, std::istream& lines,
+                                        const SecretNames& listed);
+
+// Those of a mounted file that a service opens.
 void hide_secrets_of_file(const std::string& path, const SecretNames& listed,
                           traces::Redactor& redactor);
 
