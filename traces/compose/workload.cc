@@ -123,7 +123,7 @@ std::string why_nothing_changed(const Workload& workload, const Responses& seen)
 }
 
 // The writes of clients that only ever get an error which says that they were not served. A login
-// that succeeds must not hide that no purchase does.
+// that succeeds must not hide that no checkout does.
 std::set<std::string> failed_writes(const Workload& workload) {
   constexpr std::array kNotServed{401, 403, 404, 405};
   constexpr int kFirstServerError = 500;
@@ -160,10 +160,12 @@ std::set<std::string> calls_of_stored_code(const Workload& workload) {
         call.parent == calls::kNone || !seen.insert(call.request.operation).second) {
       continue;
     }
+    const calls::Dialect dialect = is_mysql ? calls::Dialect::mysql : calls::Dialect::postgres;
+    const auto is_own = [](const std::string& function) { return !function.starts_with("pg_"); };
     for (const calls::SqlEffect& effect :
-         sql_effects(call.request, is_mysql ? calls::Dialect::mysql : calls::Dialect::postgres)) {
-      if (effect.is_procedure || (effect.kind == calls::SqlEffect::Kind::anything &&
-                                  effect.commits != calls::SqlEffect::Commits::nothing)) {
+         sql_effects(call.request, dialect, calls::Functions::listed)) {
+      if (effect.is_procedure || (effect.kind == calls::SqlEffect::Kind::read &&
+                                  std::ranges::any_of(effect.functions, is_own))) {
         found.insert(call.request.operation);
       }
     }

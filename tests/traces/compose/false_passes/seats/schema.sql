@@ -11,3 +11,5 @@ BEGIN
     UPDATE stock SET free = free - 1;
   END IF;
 END $$;
+
+CREATE FUNCTION buy_in_function(who text) RETURNS void LANGUAGE plpgsql AS $$ BEGIN CALL buy(who); END $$;

@@ -33,7 +33,7 @@ def run(statement, *values):
 
 def sell(buyer):
     if CASE == "procedure":
-        return run("CALL buy(%s)", buyer)
+        return run("CALL buy(%s)" if buyer == "ann" else "SELECT buy_in_function(%s)", buyer)
     sold = run(
         """WITH sold AS (UPDATE stock SET free = free - 1 WHERE free > %s RETURNING free)
            INSERT INTO orders SELECT %s FROM sold""",
