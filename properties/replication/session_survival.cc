@@ -22,6 +22,7 @@ class SessionSurvival final : public Property {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override;
   void at_end(const FinalState& final, const Reference& reference) override;
+  void begin_from(const Reference& reference) override;
 
  private:
   struct Stored {
@@ -48,6 +49,12 @@ lottery::SessionView decoded(const std::string& body) {
 }
 
 }  // namespace
+
+void SessionSurvival::begin_from(const Reference& reference) {
+  for (const auto& [id, session] : reference.state().sessions().all()) {
+    versions_[id] = session.version;
+  }
+}
 
 // This judges the ledger's own replies and not those of the reference; S7 compares the two.
 void SessionSurvival::applied(simnet::Time at, const Folded& folded,
