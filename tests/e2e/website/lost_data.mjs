@@ -78,7 +78,7 @@ describe('a restore', { concurrency: true }, () => {
     const refunds = await (await fetch(`${bank.url}/v1/refunds`, { headers: { authorization: 'Bearer sk_test_1' } })).json();
     assert.equal(refunds.data.length, 1);
     await lottery.stop();
-    await succeed('audit', 'data/stripe-again');
+    assert.equal((await run('audit', 'data/stripe-again')).status, 6);  // the provider's records are not named
   });
 
   test('keeps later self-exclusions and passwords, and the currency', async (t) => {

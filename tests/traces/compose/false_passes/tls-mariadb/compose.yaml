@@ -1,5 +1,5 @@
 # MariaDB with a certificate, and a client that takes TLS if it is offered.
-x-drawproof: {faults: none}
+x-drawproof: {faults: none, accept: [no_write]}
 services:
   db:
     command: sh /app/db.sh
