@@ -13,6 +13,7 @@
 #include "properties/evidence/all_rows.h"
 #include "properties/oracle.h"
 #include "properties/universe/final_disk.h"
+#include "system/lottery/protocol/correction_messages.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/money.h"
@@ -385,7 +386,10 @@ void note_unmatched(const std::vector<lottery::BankMoved>& of_provider, store::D
                              std::int64_t amount) {
     audit.unmatched[movement] = kind + " of " + lottery::money(amount);
   };
-  for (store::Query row = books.query("SELECT movement, kind, amount FROM strays"); row.step();) {
+  // An unfunded payout waits for staff among them, but no money has moved.
+  for (store::Query row = books.query("SELECT movement, kind, amount FROM strays WHERE kind <> ?1",
+                                      lottery::kUnfundedPayout);
+       row.step();) {
     note(row.text(0), row.text(1), row.integer(2));
   }
   for (const lottery::BankMoved& row : of_provider) {
