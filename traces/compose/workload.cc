@@ -24,17 +24,28 @@ bool has_role(const Project& project, Role role) {
   });
 }
 
-// One that has called nobody, and has seen no file of the run, has not looked at the system.
-bool is_observing_checker(const Replica& replica) {
-  const simnet::Disk* const disk = replica.host->used_disk();
-  const auto has_new_file = [disk](const auto& mount) {
-    return disk != nullptr &&
-           std::ranges::any_of(disk->files_from(mount.first), [](const std::string& name) {
-             return !name.ends_with('/') && !name.ends_with(".pyc");
-           });
+// A final service that has called nobody, and has seen no file that the run has shared with it, has
+// not looked at the system.
+bool has_observing_checker(const Workload& workload) {
+  const auto is_shared = [&](const std::string& source) {
+    return std::ranges::any_of(workload.project.services, [&](const Service& other) {
+      return other.role != Role::final && std::ranges::any_of(other.sources, [&](const auto& it) {
+               return it.second.starts_with(source) || source.starts_with(it.second);
+             });
+    });
   };
-  return replica.service.role == Role::final &&
-         (replica.has_used_network || std::ranges::any_of(replica.service.sources, has_new_file));
+  const auto is_data = [](const std::string& name) {
+    return !name.ends_with('/') && !name.ends_with(".pyc");
+  };
+  return std::ranges::any_of(workload.replicas, [&](const Replica& replica) {
+    const simnet::Disk* const disk = replica.host->used_disk();
+    const auto has_new_file = [&](const auto& mount) {
+      return disk != nullptr && is_shared(mount.second) &&
+             std::ranges::any_of(disk->files_from(mount.first), is_data);
+    };
+    return replica.service.role == Role::final &&
+           (replica.has_used_network || std::ranges::any_of(replica.service.sources, has_new_file));
+  });
 }
 
 // What is sent in an unknown protocol may go to a database.
@@ -179,8 +190,8 @@ traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& ru
   constexpr std::size_t kStatement_bytes = 100;
   const Project& project = workload.project;
   const Responses seen = responses_in(workload);
-  const bool has_other_check = !project.tables.empty() || workload.checks_itself ||
-                               std::ranges::any_of(workload.replicas, is_observing_checker);
+  const bool has_other_check =
+      !project.tables.empty() || workload.checks_itself || has_observing_checker(workload);
   traces::BlindSpots spots;
   if (const std::string why = why_nothing_changed(workload, seen); !why.empty()) {
     spots.insert({.kind = SpotKind::no_write, .subject = run.cleaned(why)});

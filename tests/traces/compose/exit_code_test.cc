@@ -132,6 +132,9 @@ TEST_F(Lamp, AFinalServiceThatLooksAtNothingIsNoCheck) {
         "}}");
   };
   search(6, {"nothing checks them"}, {with_checker("command: ls /app, volumes: [./app:/app]")});
+  edit("compose.yaml", "\nvolumes:\n", "\nvolumes:\n  own:\n");
+  search(6, {"nothing checks them"},
+         {with_checker("command: touch /data/shop.db, volumes: [own:/data]")});
   search(0, {"PASS"}, {with_checker("command: test -s /data/shop.db, volumes: [data:/data]")});
 }
 
