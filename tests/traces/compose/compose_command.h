@@ -3,6 +3,7 @@
 #pragma once
 
 #include <gtest/gtest.h>
+#include <algorithm>
 
 #include <filesystem>
 
@@ -47,8 +48,9 @@ class ComposeCommand : public testing::Test {
   }
 
   // Its exit code must be `code`, and its output must have the texts in their order.
-  Ended expect(const std::vector<std::string>& words, int code,
+  Ended expect(std::vector<std::string> words, int code,
                const std::vector<std::string>& texts = {}) {
+    fix_seeds(words);
     if (!services_.empty()) {
       folder_.write("compose.yaml", top_ + "services:\n" + services_ + accepted_);
     }
@@ -72,6 +74,17 @@ class ComposeCommand : public testing::Test {
     return input::read_text_file(folder_.file(name), 1 << 26);
   }
 
+  // A campaign of seeds would take its first seed from the clock. Each one gets other seeds,
+  // because it would otherwise continue the one before it.
+  void fix_seeds(std::vector<std::string>& words) {
+    const auto has_word = [&](const char* word) { return std::ranges::count(words, word) > 0; };
+    if (words.front() == "fuzz" && has_word("--runs") && !has_word("--seed-base") &&
+        !has_word("--resume") && !has_word("--search")) {
+      words.insert(words.begin() + 1, {"--seed-base", std::to_string(1 + (100 * campaigns_++))});
+    }
+  }
+
+  int campaigns_ = 0;
   support::Folder folder_;
   std::string top_;
   std::string services_;
