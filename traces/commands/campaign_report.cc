@@ -136,11 +136,8 @@ fuzz::ScenarioTotals sum_of(const fuzz::Overview& overview) {
 }
 
 int code_of(const std::vector<FindingView>& findings) {
-  int code = kHolds;
-  for (const FindingView& finding : findings) {
-    code = terminal::worse(terminal::exit_code(finding.cause.kind), code);
-  }
-  return code;
+  const auto kind_of = [](const FindingView& it) { return it.cause.kind; };
+  return terminal::worst_exit_code(findings | std::views::transform(kind_of));
 }
 
 std::string kinds_of_runs(std::uint64_t seeds, std::uint64_t aimed_runs) {

@@ -188,14 +188,6 @@ class Teller {
   std::set<std::string> outdated_;  // traces that no longer fail
 };
 
-int worst_of(const std::map<std::int64_t, fuzz::Kind>& findings) {
-  int code = kHolds;
-  for (const auto& [id, kind] : findings) {
-    code = terminal::worse(terminal::exit_code(kind), code);
-  }
-  return code;
-}
-
 // Shrinks the trace of each finding whose failure is visible in a single run that ends normally.
 // Skips findings that have a small trace already.
 void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
@@ -311,7 +303,7 @@ int run_fuzz(FuzzOptions& options) {
   }
   const double spent_s = traces::processor_spent_s() - spent_before_s;
   const Totals& totals = fuzzer.totals();
-  const int code = terminal::worse(known.code, worst_of(totals.findings));
+  const int code = terminal::worse(known.code, terminal::worst_exit_code(totals.findings | std::views::values));
   if (!trouble.empty()) {
     traces::say(stderr, "{}: {}\n", options.system.name, trouble);
     return code == kHolds ? static_cast<int>(kUsage) : code;

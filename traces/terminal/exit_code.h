@@ -1,6 +1,8 @@
 // The exit code for how a run has ended.
 #pragma once
 
+#include <ranges>
+
 #include "system/input/exit_code.h"
 #include "traces/fuzz/finding.h"
 
@@ -44,6 +46,15 @@ inline int worse(int a, int b) {
                                        : 0;
   };
   return rank(a) >= rank(b) ? a : b;
+}
+
+// The most important exit code of findings of these kinds.
+int worst_exit_code(std::ranges::input_range auto&& kinds) {
+  int code = kHolds;
+  for (const fuzz::Kind kind : kinds) {
+    code = worse(exit_code(kind), code);
+  }
+  return code;
 }
 
 }  // namespace terminal

@@ -135,10 +135,8 @@ class SweepCommand {
   }
 
   int exit_code_of(const Swept& swept) const {
-    int code = kHolds;
-    for (const Finding& finding : swept.findings) {
-      code = terminal::worse(terminal::exit_code(finding.cause.kind), code);
-    }
+    const auto kind_of = [](const Finding& it) { return it.cause.kind; };
+    const int code = terminal::worst_exit_code(swept.findings | std::views::transform(kind_of));
     if (code != kHolds) {
       return code;
     }
