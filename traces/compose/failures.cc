@@ -47,6 +47,24 @@ std::string gaps_of_service(const std::string& service, trial::Run& run, const R
   return {};
 }
 
+std::string hint_at_date(const Failure& failure, trial::Run& run, const Replicas& replicas) {
+  // As OpenSSL, Node.js, Go, Java and libraries for JSON Web Tokens put it.
+  constexpr std::array kSigns{"not yet valid",      "not_yet_valid",      "notyetvalid",
+                              "not valid yet",      "cert_has_expired",   "certificate has expired",
+                              "certificateexpired", "used before issued", "license has expired"};
+  std::string said = failure.what;
+  for (const Replica& replica : replicas) {
+    said += replica.lines.shown();
+  }
+  said = calls::lower_case(said);
+  if (std::ranges::none_of(kSigns,
+                           [&](const char* it) { return said.find(it) != std::string::npos; })) {
+    return {};
+  }
+  return fmt::format("; the simulated date is {}, and `date` of x-drawproof sets it",
+                     date_text(run.world().date()));
+}
+
 }  // namespace
 
 Failure exit_of(const Replica& replica, int code) {
@@ -84,22 +102,10 @@ Failure failed_wait(const std::string& what, const Words& awaited, trial::Run& r
   return failure;
 }
 
-std::string hint_at_date(const Failure& failure, trial::Run& run, const Replicas& replicas) {
-  // As OpenSSL, Node.js, Go, Java and libraries for JSON Web Tokens put it.
-  constexpr std::array kSigns{"not yet valid",      "not_yet_valid",      "notyetvalid",
-                              "not valid yet",      "cert_has_expired",   "certificate has expired",
-                              "certificateexpired", "used before issued", "license has expired"};
-  std::string said = failure.what;
-  for (const Replica& replica : replicas) {
-    said += replica.lines.shown();
-  }
-  said = calls::lower_case(said);
-  if (std::ranges::none_of(kSigns,
-                           [&](const char* it) { return said.find(it) != std::string::npos; })) {
-    return {};
-  }
-  return fmt::format("; the simulated date is {}, and `date` of x-drawproof sets it",
-                     date_text(run.world().date()));
+void report(trial::Run& run, const Replicas& replicas, const std::string& property,
+            Failure failure) {
+  failure.what += hint_at_date(failure, run, replicas);
+  run.violated_with_signature(property, std::move(failure.what), std::move(failure.signature));
 }
 
 }  // namespace compose

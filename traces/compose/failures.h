@@ -22,8 +22,9 @@ Failure with_causes(Failure failure, trial::Run& run, const Replicas& replicas);
 Failure failed_wait(const std::string& what, const Words& awaited, trial::Run& run,
                     const Replicas& replicas);
 
-// A clause that names the simulated date, if the failure or the last lines of a service speak of
-// something that is not valid at this time. Otherwise empty.
-std::string hint_at_date(const Failure& failure, trial::Run& run, const Replicas& replicas);
+// Records a violation of the property. Its message names the simulated date, if the failure or the
+// last lines of a service speak of something that is not valid at this time.
+void report(trial::Run& run, const Replicas& replicas, const std::string& property,
+            Failure failure);
 
 }  // namespace compose

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/compose/checks/serial_check.h"
+#include "traces/compose/checks/lost_check.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
@@ -12,10 +12,8 @@
 #include "traces/compose/side_process.h"
 #include "traces/compose/unseen.h"
 #include "traces/compose/workload.h"
-#include "traces/plain_text.h"
 #include "traces/rows/subject.h"
 #include "traces/text.h"
-#include "traces/trial/bank.h"
 #include "traces/writer.h"
 
 namespace compose {
@@ -37,33 +35,6 @@ std::uint64_t disk_changes_of_servers(const Replicas& replicas) {
     }
   }
   return changes;
-}
-
-// The check that the trace has failed, if the project has it no longer. Then a pass shows no fix.
-std::string lost_check(const Project& project, const traces::Trace& trace) {
-  const std::string& property = trace.verdict.property;
-  const auto has_service = [&](const auto& is_it) {
-    return std::ranges::any_of(project.services, is_it);
-  };
-  const auto is_its_service = [&](const Service& it) {
-    return property == it.name + " must succeed" && it.role != Role::server;
-  };
-  const auto is_its_check = [&](const RowQuery& it) {
-    return traces::plain_text(project.redactor.redacted(it.name)) == property;
-  };
-  bool is_lost = false;
-  if (property == kRowsAreSerial) {
-    is_lost = project.tables.empty();
-  } else if (property == trial::kNobodyPaysTwice) {
-    is_lost = !has_service(&Service::is_bank);
-  } else if (property.ends_with(" must succeed")) {
-    is_lost = property.find('/') == std::string::npos &&
-              !has_service(is_its_service);  // a test command has a "/"
-  } else if (trace.scenario.value(kScenarioMember, faults::Json::object())
-                 .contains(rows::kSubjectMember)) {
-    is_lost = std::ranges::none_of(project.checks, is_its_check);
-  }
-  return is_lost ? property : "";
 }
 
 bool restarts_after(int code, const Replica& server) {
@@ -166,7 +137,8 @@ void Scene::between_events() {
 
 void Scene::on_settled(simnet::Time since, std::function<void()> then) {
   // A client with a time limit has left, and its request may still hang.
-  if (unanswered_request() != nullptr && run_.world().now() < *calm_since_ + (project_.grace / 2)) {
+  if (liveness_.unanswered_request() != nullptr &&
+      run_.world().now() < *calm_since_ + (project_.grace / 2)) {
     run_.world().at(run_.world().now() + std::chrono::seconds(1),
                     [this, since, then = std::move(then)] { on_settled(since, then); });
   } else if (checks_) {
@@ -221,48 +193,13 @@ void Scene::seed_begins() {
 void Scene::calm_begins() {
   order_.calm_begins();
   calm_since_ = run_.world().now();
+  if (checks_ && !checks_->is_serial_run()) {  // a serial run delays requests on purpose
+    liveness_.watch_requests(checks_->requests());
+  }
   run_.world().at(*calm_since_ + (project_.grace / 2), [this] {
-    judge_responses();
+    liveness_.check_responses();
     stop_excused_clients();
   });
-}
-
-// A client that must succeed and still waits is a failure of its own. The requests of a serial run
-// are delayed on purpose.
-const calls::Call* Scene::unanswered_request() const {
-  if (!checks_ || checks_->is_serial_run() || !calm_since_) {
-    return nullptr;
-  }
-  for (const Replica& replica : replicas_) {
-    const Service& service = replica.service;
-    if (service.role == Role::client && (service.retries != Retries::own || replica.code)) {
-      if (const calls::Call* const call =
-              checks_->requests().unanswered(replica.host->id(), *calm_since_)) {
-        return call;
-      }
-    }
-  }
-  return nullptr;
-}
-
-void Scene::judge_responses() {
-  constexpr std::chrono::seconds kShortestWait{30};
-  const calls::Call* const call = unanswered_request();
-  if (call == nullptr) {
-    return;
-  }
-  const auto waited = std::chrono::floor<std::chrono::seconds>(
-      run_.world().now().time_since_epoch() -
-      std::chrono::microseconds(call->request_transfer.sent_us));
-  if (waited >= std::max(kShortestWait, project_.grace / 4)) {
-    const std::string operation = run_.cleaned(call->request.operation);
-    report(kAllRespond,
-           {.what = fmt::format(
-                "{} sent {} to {} after the faults had ended, and has had no response for {} s",
-                run_.world().host(call->caller).name(), operation,
-                run_.world().host(call->callee).name(), waited.count()),
-            .signature = operation});
-  }
 }
 
 // A client without a time limit waits for ever for a server that has lost power.
@@ -356,7 +293,7 @@ void Scene::run_hook(Replica& replica, std::size_t index) {
   const auto& hooks = replica.service.post_start;
   const auto on_end = [this, &replica, index](int /*code*/, const std::optional<Failure>& failure) {
     if (failure && run_.is_before_faults()) {
-      report(kAllStart, *failure);
+      report(run_, replicas_, kAllStart, *failure);
       run_.finish();
     } else {
       run_hook(replica, index + 1);
@@ -413,9 +350,10 @@ void Scene::note_failure(Replica& replica, int code, bool restarts) {
   replica.host->set_restart_delay(loop.restart_delay());
   const bool is_endless = restarts && loop.is_endless();
   if (is_endless) {
-    report(kAllStart, {fmt::format("{}, {} times in a row without any fault{}", exit.what,
-                                   loop.failures(), gaps),
-                       exit.signature});
+    report(
+        run_, replicas_, kAllStart,
+        {fmt::format("{}, {} times in a row without any fault{}", exit.what, loop.failures(), gaps),
+         exit.signature});
     run_.finish();
   }
   if (observed_ == nullptr) {
@@ -447,15 +385,16 @@ void Scene::on_ended(Replica& replica, int code) {
     if (retries_.is_excused(replica)) {
       replica.has_given_up = true;
       run_.tell(*replica.host, "gives up, which is no failure: the checks decide");
-      if (service.has_default_retries && !has_check_besides_clients()) {
-        blind_spots_.insert({.kind = traces::BlindSpot::Kind::no_check});
-      }
+      has_excused_a_check_ = has_excused_a_check_ || service.has_default_retries;
     } else if (service.role != Role::server || service.is_bank) {
-      note_error_of_client(replica);
-      report(service.name + " must succeed", with_causes(failure, run_, replicas_));
+      if (is_first_run() && service.role == Role::client && run_.violations().empty()) {
+        observed_->cannot_start = set_up_error_of(replica, retries_.experience_of(replica), run_);
+      }
+      report(run_, replicas_, service.name + " must succeed",
+             with_causes(failure, run_, replicas_));
     } else if (service.health) {
       const std::string what = exit_of(replica, code).what + ", and does not restart";
-      report(kAllRecover, {what + gaps_of(run_, replica), failure.signature});
+      report(run_, replicas_, kAllRecover, {what + gaps_of(run_, replica), failure.signature});
     }
   }
   order_.update_soon();
@@ -465,39 +404,6 @@ bool Scene::checks_itself() const {
   return !reports_.assertions.empty() || composer_.has_begun() || project_.history;
 }
 
-bool Scene::has_check_besides_clients() const {
-  return project_.has_row_checks() || checks_itself() ||
-         containers_.bank_watch().has_seen_a_charge() ||
-         std::ranges::count(project_.services, Role::final, &Service::role) > 0;
-}
-
-// Neither case says anything about the servers.
-void Scene::note_error_of_client(const Replica& replica) {
-  const Service& service = replica.service;
-  if (!is_first_run() || service.role != Role::client || !run_.violations().empty()) {
-    return;
-  }
-  const ClientExperience met = retries_.experience_of(replica);
-  const std::string start = fmt::format("{}: {} fails without faults", service.place, service.name);
-  if (!replica.unknown_host.empty() && !met.has_got_a_response) {
-    observed_->cannot_start = fmt::format(
-        "{}, after it asked for {}. The simulation is offline: give the service a local copy of "
-        "what it loads, or give that name to a service as an alias",
-        start, replica.unknown_host);
-  } else if (service.has_default_retries && !met.declined.empty() && !met.has_got_an_error) {
-    observed_->cannot_start = fmt::format(
-        "{}, after the response {}. If that refusal is correct, write `retries: requests` under "
-        "x-drawproof, and the checks decide. If the client's own verdict counts, write `retries: "
-        "own`",
-        start, run_.cleaned(met.declined));
-  }
-}
-
-void Scene::report(const std::string& property, Failure failure) {
-  failure.what += hint_at_date(failure, run_, replicas_);
-  run_.violated_with_signature(property, std::move(failure.what), std::move(failure.signature));
-}
-
 void Scene::end() {
   if (observed_ != nullptr) {
     observed_->setup = reports_.setup_at;
@@ -505,10 +411,18 @@ void Scene::end() {
     observed_->has_run_templates = composer_.has_begun();
   }
   reports_.judge_history();
-  judge_services();
+  const bool is_blocked = run_.is_finished();
+  if (!is_blocked) {
+    composer_.end();
+  }
+  liveness_.check_services(is_blocked);
   if (checks_) {
     checks_->end();
-    judge_stopped_servers();
+    liveness_.check_stopped_servers(*calls_);
+  }
+  if (has_excused_a_check_ && !containers_.bank_watch().has_seen_a_charge() &&
+      !checks_state(project_, replicas_, checks_itself())) {
+    blind_spots_.insert({.kind = traces::BlindSpot::Kind::no_check});
   }
   if (is_first_run() && checks_) {
     observed_->of_workload = blind_spots_of(
@@ -535,61 +449,6 @@ void Scene::end() {
       observed_->check_error +=
           ". To see what the services print, leave this key out and run `test --seed 1 "
           "--no-faults`";
-    }
-  }
-}
-
-void Scene::judge_services() {
-  const bool is_blocked = run_.is_finished();
-  if (!is_blocked) {
-    composer_.end();
-  }
-  for (Replica& replica : replicas_) {
-    const std::string& name = replica.host->name();
-    if (!run_.violations().empty()) {
-      return;  // the rest would follow from that
-    }
-    const std::string why = replica.may_start ? "" : order_.obstacle(replica);
-    if (!why.empty() && (replica.service.role != Role::final || order_.is_settled())) {
-      Words awaited;
-      for (const auto& [service, condition] : replica.service.depends_on) {
-        awaited.push_back(service);
-      }
-      report(kAllStart, failed_wait(name + " still waits for " + why, awaited, run_, replicas_));
-    } else if (!is_blocked && replica.service.role != Role::server && replica.may_start &&
-               !replica.code) {
-      const std::string what =
-          fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
-                      project_.grace.count());
-      report(replica.service.name + " must end",
-             failed_wait(what, {replica.service.name}, run_, replicas_));
-    }
-  }
-  for (Replica& replica : replicas_) {
-    const bool matters =
-        !order_.is_settling() && replica.service.role == Role::server && !replica.code;
-    if (const std::string why = matters ? order_.obstacle(replica, Condition::healthy) : "";
-        !why.empty() && run_.violations().empty()) {
-      report(kAllRecover, failed_wait("the run still waits for " + why, {replica.service.name},
-                                      run_, replicas_));
-    }
-  }
-  if (!order_.have_ended(Role::final) && run_.violations().empty() &&
-      run_.world().aborts().empty()) {
-    run_.violated(kAllStart, "`grace` is over before the final services have run");
-  }
-}
-
-// A server that nobody calls may be a job, and is free to end.
-void Scene::judge_stopped_servers() {
-  for (const Replica& replica : replicas_) {
-    const auto was_served = [&](const calls::Call& call) {
-      return call.callee == replica.host->id() && call.caller != call.callee && call.answer;
-    };
-    if (replica.service.role == Role::server && replica.code.value_or(0) != 0 && replica.failure &&
-        run_.violations().empty() && std::ranges::any_of(*calls_, was_served)) {
-      report(kAllRecover, {.what = replica.failure->what + ", and does not restart",
-                           .signature = replica.failure->signature});
     }
   }
 }

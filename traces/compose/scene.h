@@ -1,7 +1,8 @@
-// One run of a project: it starts and restarts the services, and judges how they end.
+// One run of a project: it starts and restarts the services, and calls the checks.
 #pragma once
 
 #include "traces/compose/checks/checks.h"
+#include "traces/compose/checks/liveness.h"
 #include "traces/compose/composer.h"
 #include "traces/compose/containers.h"
 #include "traces/compose/head_start.h"
@@ -33,15 +34,9 @@ class Scene final : public trial::ProgramScene {
   void add(const Service& service);
   bool is_first_run() const { return observed_ != nullptr && observed_->is_first_run; }
   ClientRetries::Circumstances circumstances() const;
-  const calls::Call* unanswered_request() const;
-  void judge_responses();
   void stop_excused_clients();
   void on_settled(simnet::Time since, std::function<void()> then);
-  void judge_services();
-  void judge_stopped_servers();
   bool checks_itself() const;  // by assertions, test commands or a history
-  bool has_check_besides_clients() const;
-  void note_error_of_client(const Replica& replica);
   void boot(Replica& replica);
   void start(Replica& replica);
   void observe_first_client();
@@ -52,7 +47,6 @@ class Scene final : public trial::ProgramScene {
   void await_setup();
   void end_for_good(Replica& replica, int code);
   void on_ended(Replica& replica, int code);
-  void report(const std::string& property, Failure failure);
 
   trial::Run& run_;
   const Project& project_;
@@ -66,6 +60,7 @@ class Scene final : public trial::ProgramScene {
   Containers containers_;
   Composer composer_{run_, replicas_, quiet_, [this] { order_.update_soon(); }};
   StartOrder order_;
+  Liveness liveness_{run_, project_, replicas_, order_};
   std::optional<Checks> checks_;  // null: nothing needs them
   simnet::Time start_up_ended_{};
   std::optional<simnet::Time> calm_since_;
@@ -73,6 +68,7 @@ class Scene final : public trial::ProgramScene {
   std::uint64_t disk_changes_before_clients_ = 0;
   const std::vector<calls::Call>* calls_ = nullptr;  // with `checks_`
   bool has_started_a_client_ = false;
+  bool has_excused_a_check_ = false;  // the exit code of a client, which would have counted
 };
 
 }  // namespace compose

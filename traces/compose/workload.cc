@@ -26,9 +26,9 @@ bool has_role(const Project& project, Role role) {
 
 // A final service that has called nobody, and has seen no file that the run has shared with it, has
 // not looked at the system.
-bool has_observing_checker(const Workload& workload) {
+bool has_observing_checker(const Project& project, const Replicas& replicas) {
   const auto is_shared = [&](const std::string& source) {
-    return std::ranges::any_of(workload.project.services, [&](const Service& other) {
+    return std::ranges::any_of(project.services, [&](const Service& other) {
       return other.role != Role::final && std::ranges::any_of(other.sources, [&](const auto& it) {
                return it.second.starts_with(source) || source.starts_with(it.second);
              });
@@ -37,7 +37,7 @@ bool has_observing_checker(const Workload& workload) {
   const auto is_data = [](const std::string& name) {
     return !name.ends_with('/') && !name.ends_with(".pyc");
   };
-  return std::ranges::any_of(workload.replicas, [&](const Replica& replica) {
+  return std::ranges::any_of(replicas, [&](const Replica& replica) {
     const simnet::Disk* const disk = replica.host->used_disk();
     const auto has_new_file = [&](const auto& mount) {
       return disk != nullptr && is_shared(mount.second) &&
@@ -46,6 +46,11 @@ bool has_observing_checker(const Workload& workload) {
     return replica.service.role == Role::final &&
            (replica.has_used_network || std::ranges::any_of(replica.service.sources, has_new_file));
   });
+}
+
+bool has_check_besides_queries(const Project& project, const Replicas& replicas,
+                               bool checks_itself) {
+  return !project.tables.empty() || checks_itself || has_observing_checker(project, replicas);
 }
 
 // What is sent in an unknown protocol may go to a database.
@@ -186,12 +191,15 @@ std::set<std::string> calls_of_stored_code(const Workload& workload) {
 
 }  // namespace
 
+bool checks_state(const Project& project, const Replicas& replicas, bool checks_itself) {
+  return has_check_besides_queries(project, replicas, checks_itself) ||
+         !std::ranges::all_of(project.checks, is_constant);
+}
+
 traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& run) {
   constexpr std::size_t kStatement_bytes = 100;
   const Project& project = workload.project;
   const Responses seen = responses_in(workload);
-  const bool has_other_check =
-      !project.tables.empty() || workload.checks_itself || has_observing_checker(workload);
   traces::BlindSpots spots;
   if (const std::string why = why_nothing_changed(workload, seen); !why.empty()) {
     spots.insert({.kind = SpotKind::no_write, .subject = run.cleaned(why)});
@@ -199,24 +207,25 @@ traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& ru
     for (const std::string& request : failed) {
       traces::add(spots, {{.kind = SpotKind::failed_write, .subject = run.cleaned(request)}});
     }
-  } else if (!workload.changes.empty_tables.empty() && !has_other_check) {
+  } else if (!workload.changes.empty_tables.empty() &&
+             !has_check_besides_queries(project, workload.replicas, workload.checks_itself)) {
     for (const std::string& table : workload.changes.empty_tables) {
       spots.insert({.kind = SpotKind::empty_table, .subject = run.cleaned(table)});
     }
   } else if (project.has_row_checks() && !seen.has_refusal) {
     spots.insert({.kind = SpotKind::no_refusal});
   }
-  const bool checks_state = has_other_check || !std::ranges::all_of(project.checks, is_constant);
+  const bool is_checked = checks_state(project, workload.replicas, workload.checks_itself);
   const bool may_store = may_store_unseen(workload);
   const auto can_fail = [may_store](const Service& it) {
     return it.role == Role::server ? it.health && !may_store
                                    : it.role == Role::client && it.retries == Retries::own;
   };
-  if (!checks_state && !workload.changes.tables.empty()) {
+  if (!is_checked && !workload.changes.tables.empty()) {
     for (const std::string& table : workload.changes.tables) {
       traces::add(spots, {{.kind = SpotKind::unchecked_rows, .subject = run.cleaned(table)}});
     }
-  } else if (!checks_state && !workload.has_charges &&
+  } else if (!is_checked && !workload.has_charges &&
              std::ranges::none_of(project.services, can_fail)) {
     spots.insert({.kind = SpotKind::no_check});
   }
@@ -225,6 +234,26 @@ traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& ru
                          .subject = story::shortened(run.cleaned(operation), kStatement_bytes)}});
   }
   return spots;
+}
+
+std::string set_up_error_of(const Replica& client, const ClientExperience& met,
+                            const trial::Run& run) {
+  const Service& service = client.service;
+  const std::string start = fmt::format("{}: {} fails without faults", service.place, service.name);
+  if (!client.unknown_host.empty() && !met.has_got_a_response) {
+    return fmt::format(
+        "{}, after it asked for {}. The simulation is offline: give the service a local copy of "
+        "what it loads, or give that name to a service as an alias",
+        start, client.unknown_host);
+  }
+  if (service.has_default_retries && !met.declined.empty() && !met.has_got_an_error) {
+    return fmt::format(
+        "{}, after the response {}. If that refusal is correct, write `retries: requests` under "
+        "x-drawproof, and the checks decide. If the client's own verdict counts, write `retries: "
+        "own`",
+        start, run.cleaned(met.declined));
+  }
+  return {};
 }
 
 std::string call_across_networks(const Replicas& replicas, const std::vector<calls::Call>& calls) {

@@ -23,6 +23,14 @@ struct Workload {
   bool checks_itself = false;       // by assertions, test commands or a history
 };
 
+// Whether something that can fail looks at what the system has stored. `checks_itself`: as above.
+bool checks_state(const Project& project, const Replicas& replicas, bool checks_itself);
+
+// Of a client that has failed without faults, for a reason that says nothing about the servers.
+// Empty: its failure is a finding.
+std::string set_up_error_of(const Replica& client, const ClientExperience& met,
+                            const trial::Run& run);
+
 // `run`: for Run::cleaned().
 traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& run);
 

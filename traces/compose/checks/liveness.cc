@@ -1,0 +1,106 @@
+#include "traces/compose/checks/liveness.h"
+
+#include <algorithm>
+
+#include "traces/compose/failures.h"
+#include "traces/text.h"
+
+namespace compose {
+
+void Liveness::watch_requests(const ClientRequests& requests) {
+  requests_ = &requests;
+  watched_since_ = run_.world().now();
+}
+
+// A client that must succeed and still waits is a failure of its own.
+const calls::Call* Liveness::unanswered_request() const {
+  if (requests_ == nullptr) {
+    return nullptr;
+  }
+  for (const Replica& replica : replicas_) {
+    const Service& service = replica.service;
+    if (service.role == Role::client && (service.retries != Retries::own || replica.code)) {
+      if (const calls::Call* const call =
+              requests_->unanswered(replica.host->id(), watched_since_)) {
+        return call;
+      }
+    }
+  }
+  return nullptr;
+}
+
+void Liveness::check_responses() const {
+  constexpr std::chrono::seconds kShortestWait{30};
+  const calls::Call* const call = unanswered_request();
+  if (call == nullptr) {
+    return;
+  }
+  const auto waited = std::chrono::floor<std::chrono::seconds>(
+      run_.world().now().time_since_epoch() -
+      std::chrono::microseconds(call->request_transfer.sent_us));
+  if (waited >= std::max(kShortestWait, project_.grace / 4)) {
+    const std::string operation = run_.cleaned(call->request.operation);
+    report(run_, replicas_, kAllRespond,
+           {.what = fmt::format(
+                "{} sent {} to {} after the faults had ended, and has had no response for {} s",
+                run_.world().host(call->caller).name(), operation,
+                run_.world().host(call->callee).name(), waited.count()),
+            .signature = operation});
+  }
+}
+
+void Liveness::check_services(bool is_blocked) const {
+  for (Replica& replica : replicas_) {
+    const std::string& name = replica.host->name();
+    if (!run_.violations().empty()) {
+      return;  // the rest would follow from that
+    }
+    const std::string why = replica.may_start ? "" : order_.obstacle(replica);
+    if (!why.empty() && (replica.service.role != Role::final || order_.is_settled())) {
+      Words awaited;
+      for (const auto& [service, condition] : replica.service.depends_on) {
+        awaited.push_back(service);
+      }
+      report(run_, replicas_, kAllStart,
+             failed_wait(name + " still waits for " + why, awaited, run_, replicas_));
+    } else if (!is_blocked && replica.service.role != Role::server && replica.may_start &&
+               !replica.code) {
+      const std::string what =
+          fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
+                      project_.grace.count());
+      report(run_, replicas_, replica.service.name + " must end",
+             failed_wait(what, {replica.service.name}, run_, replicas_));
+    }
+  }
+  for (Replica& replica : replicas_) {
+    const bool matters =
+        !order_.is_settling() && replica.service.role == Role::server && !replica.code;
+    if (const std::string why = matters ? order_.obstacle(replica, Condition::healthy) : "";
+        !why.empty() && run_.violations().empty()) {
+      report(
+          run_, replicas_, kAllRecover,
+          failed_wait("the run still waits for " + why, {replica.service.name}, run_, replicas_));
+    }
+  }
+  if (!order_.have_ended(Role::final) && run_.violations().empty() &&
+      run_.world().aborts().empty()) {
+    run_.violated(kAllStart, "`grace` is over before the final services have run");
+  }
+}
+
+// A server that nobody calls may be a job, and is free to end.
+void Liveness::check_stopped_servers(const std::vector<calls::Call>& calls) const {
+  for (const Replica& replica : replicas_) {
+    const auto was_served = [&](const calls::Call& call) {
+      return call.callee == replica.host->id() && call.caller != call.callee && call.answer;
+    };
+    if (replica.service.role == Role::server && replica.code.value_or(0) != 0 && replica.failure &&
+        run_.violations().empty() && std::ranges::any_of(calls, was_served)) {
+      report(run_, replicas_, kAllRecover,
+             {.what = replica.failure->what + ", and does not restart",
+              .signature = replica.failure->signature});
+    }
+  }
+}
+
+}  // namespace compose

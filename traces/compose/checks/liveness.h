@@ -1,0 +1,36 @@
+// The checks that a project's services start, respond, end and recover.
+#pragma once
+
+#include "traces/compose/checks/client_requests.h"
+#include "traces/compose/replica.h"
+#include "traces/compose/start_order.h"
+#include "traces/trial/run.h"
+
+namespace compose {
+
+class Liveness {
+ public:
+  // Ownership: all outlive it.
+  Liveness(trial::Run& run, const Project& project, Replicas& replicas, StartOrder& order)
+      : run_(run), project_(project), replicas_(replicas), order_(order) {}
+
+  // Each request that is sent from now on must get a response.
+  void watch_requests(const ClientRequests& requests);
+  // Null: each has got one.
+  const calls::Call* unanswered_request() const;
+  void check_responses() const;
+
+  // At the end of a run. `is_blocked`: it was ended early, so clients may still run.
+  void check_services(bool is_blocked) const;
+  void check_stopped_servers(const std::vector<calls::Call>& calls) const;
+
+ private:
+  trial::Run& run_;
+  const Project& project_;
+  Replicas& replicas_;
+  StartOrder& order_;
+  const ClientRequests* requests_ = nullptr;
+  simnet::Time watched_since_{};
+};
+
+}  // namespace compose
