@@ -38,7 +38,7 @@ stages=(
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
   "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
-  "verdicts         1 exit codes of shops on PostgreSQL, and with k6, which needs micromamba"
+  "verdicts         1 exit codes of shops on PostgreSQL, with newman, and with k6, which needs micromamba"
   "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
   "adoption         2 the box office with buyers in k6 or Locust that never retry; k6 needs micromamba"
