@@ -34,6 +34,13 @@ TEST_F(Lamp, TheCorrectShopPassesAndAcceptsNoGap) {
   EXPECT_FALSE(has(ended.out, "Accepted") || has(ended.out, "Because")) << ended.out;
 }
 
+TEST_F(Lamp, AResponseThatEndsWithItsConnectionIsASuccessfulWrite) {
+  edit("app/shop.py", R"(self.send_header("Content-Length", "0"))", "");
+  edit("compose.yaml", "  checks:\n    nothing is oversold: SELECT stock FROM lamps WHERE stock < 0",
+       "  accept: [unchecked_rows]");
+  expect({"test", "compose.yaml", "--seeds", "1..1", "--no-faults"}, 0);
+}
+
 TEST_F(Lamp, AShortRangeOfSeedsGoesOnUntilAFaultTakesEffect) {
   const std::string file = overlay("x-drawproof: {faults: [crash], linger: 0s}");
   std::int64_t most_seeds = 0;

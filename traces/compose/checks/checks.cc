@@ -50,7 +50,7 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
 
 // A snapshot of the start-up has none of this, so a run from second 0 must not have it earlier.
 void Checks::after_start_up() {
-  if (project_.has_row_checks()) {
+  if (project_.has_row_checks() || kept_commits_) {  // the first run needs each status
     facilities_.watch.live().complete_answers_at_close();
   }
   if (is_asked(kAskSchedule)) {
