@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/compose/checks/lost_check.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
+#include "traces/compose/lost_check.h"
 #include "traces/compose/places.h"
 #include "traces/compose/project/caches.h"
 #include "traces/compose/side_process.h"

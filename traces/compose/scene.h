@@ -2,10 +2,10 @@
 #pragma once
 
 #include "traces/compose/checks/checks.h"
-#include "traces/compose/checks/liveness.h"
 #include "traces/compose/composer.h"
 #include "traces/compose/containers.h"
 #include "traces/compose/head_start.h"
+#include "traces/compose/liveness.h"
 #include "traces/compose/observed.h"
 #include "traces/compose/replica.h"
 #include "traces/compose/reports.h"

@@ -36,7 +36,8 @@ TEST_F(Lamp, TheCorrectShopPassesAndAcceptsNoGap) {
 
 TEST_F(Lamp, AResponseThatEndsWithItsConnectionIsASuccessfulWrite) {
   edit("app/shop.py", R"(self.send_header("Content-Length", "0"))", "");
-  edit("compose.yaml", "  checks:\n    nothing is oversold: SELECT stock FROM lamps WHERE stock < 0",
+  edit("compose.yaml",
+       "  checks:\n    nothing is oversold: SELECT stock FROM lamps WHERE stock < 0",
        "  accept: [unchecked_rows]");
   expect({"test", "compose.yaml", "--seeds", "1..1", "--no-faults"}, 0);
 }

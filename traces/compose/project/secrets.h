@@ -2,16 +2,29 @@
 // has the rules.
 #pragma once
 
+#include <iosfwd>
+
 #include "traces/compose/project/project.h"
-#include "traces/compose/project/secrets_in_text.h"
 
 namespace compose {
+
+struct Secret {
+  std::string variable;
+  std::string value;
+  bool is_part = false;  // of the variable's value, as the password in a URL
+};
+
+bool is_secret_name(const std::string& name);
 
 std::vector<Secret> find_secrets(const Variables& variables, const SecretNames& listed,
                                  const std::vector<Service>& services);
 
 // All of the content, and each password within it.
 std::vector<Secret> secrets_in_file(const std::string& name, const std::string& content);
+
+// Of a file of settings or source code. Only what looks like a password or a key counts.
+std::vector<Secret> secrets_in_settings(const std::string& name, std::istream& lines,
+                                        const SecretNames& listed);
 
 // Those of a mounted file that a service opens.
 void hide_secrets_of_file(const std::string& path, const SecretNames& listed,

@@ -1,4 +1,4 @@
-#include "traces/compose/checks/lost_check.h"
+#include "traces/compose/lost_check.h"
 
 #include <algorithm>
 

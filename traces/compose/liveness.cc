@@ -1,4 +1,4 @@
-#include "traces/compose/checks/liveness.h"
+#include "traces/compose/liveness.h"
 
 #include <algorithm>
 
