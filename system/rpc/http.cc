@@ -96,13 +96,14 @@ using RequestParser = http::request_parser<http::string_body>;
 env::awaitable<env::error_code> read_request(Server& server, env::Stream& stream,
                                              boost::beast::flat_buffer& buffer,
                                              RequestParser& parser, bool is_stranger) {
-  const Server::Idle idle(server, stream);
+  std::optional<Server::Idle> idle(std::in_place, server, stream, is_stranger);
   if (is_stranger) {  // he may wait before he sends his body (RFC 9110, 10.1.1)
     const auto [failed, head] =
         co_await http::async_read_header(stream, buffer, parser, env::use_tuple);
     if (failed || parser.is_done()) {
       co_return failed;
     }
+    idle.reset();
     if (parser.get().version() == 11 &&
         lower(parser.get()[http::field::expect]) == "100-continue") {
       HttpResponse go_on{100, {}, {}};

@@ -44,8 +44,16 @@ env::awaitable<void> Server::accept_loop(std::shared_ptr<Server> server, StreamH
 env::awaitable<bool> Server::drain(env::Instant deadline) {
   open_ = false;
   listener_.reset();
-  for (env::Stream* stream : idle_) {
-    stream->cancel();
+  for (const Idle* idle : idle_) {
+    if (!idle->is_stranger) {
+      idle->stream.cancel();
+    }
+  }
+  if (std::ranges::any_of(idle_, &Idle::is_stranger)) {
+    co_await connections_.join(std::min(deadline, env_.now() + kLinger));
+    for (const Idle* idle : idle_) {
+      idle->stream.cancel();
+    }
   }
   const bool ended = co_await connections_.join(deadline);
   probe::hit_if<"rpc.drained">(ended);

@@ -47,18 +47,25 @@ class Server {
   // False from drain() on: a connection ends after the answer that it is working on.
   bool open() const { return open_; }
 
-  // While this lives, the connection waits for its next request, and drain() ends the wait.
+  // While this lives, the connection waits for its next request, and drain() ends the wait. A
+  // stranger gets a second, because a request may be on its way that nobody would repeat.
   class Idle {
    public:
-    Idle(Server& server, env::Stream& stream)
-        : server_(server), place_(server.idle_.insert(server.idle_.end(), &stream)) {}
+    Idle(Server& server, env::Stream& waiting, bool is_of_stranger = false)
+        : stream(waiting),
+          is_stranger(is_of_stranger),
+          server_(server),
+          place_(server.idle_.insert(server.idle_.end(), this)) {}
     ~Idle() { server_.idle_.erase(place_); }
     Idle(const Idle&) = delete;
     Idle& operator=(const Idle&) = delete;
 
+    env::Stream& stream;
+    const bool is_stranger;
+
    private:
     Server& server_;
-    const std::list<env::Stream*>::iterator place_;
+    const std::list<const Idle*>::iterator place_;
   };
 
  private:
@@ -67,7 +74,7 @@ class Server {
   env::Env& env_;
   env::TaskGroup connections_;
   std::unique_ptr<env::Listener> listener_;
-  std::list<env::Stream*> idle_;
+  std::list<const Idle*> idle_;
   std::size_t busy_ = 0;
   bool open_ = true;
 };
