@@ -1,11 +1,13 @@
 // S67: every read of the ledger is right, and waits exactly as long as its freshness needs. S8 sees
-// only the reads of users; workers, auditor and staff rely on others.
+// only the reads of users; workers, auditor and staff rely on others. The rows of a user's
+// history add up to the balance.
 //
 // Oracle: the reference, and the entries that the replica applies. Blind: the content of a read
-// from a replica that lags.
+// from a replica that lags; a history of more than one page.
 #include "properties/evidence/reply_difference.h"
 #include "properties/monitors/monitor.h"
 #include "system/lottery/ledger/tracepoints.h"
+#include "system/lottery/protocol/money.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/tracepoints.h"
 #include "system/rpc/codec.h"
@@ -168,6 +170,9 @@ class LedgerReads final : public Monitor {
     if (read.index != context.reference.applied_index()) {
       return;
     }
+    if (read.query.operation == "history" && read.query.after == 0 && read.reply.status == 200) {
+      check_sum_of_history(context, read);
+    }
     if (const std::optional<lottery::Reply> right =
             context.reference.state().read(read.query, read.now_us)) {
       expect(same_reply(read.reply, *right), context.at, [&] {
@@ -175,6 +180,20 @@ class LedgerReads final : public Monitor {
                " to the read " + read.query.operation + " " + read.query.id;
       });
     }
+  }
+
+  void check_sum_of_history(const Context& context, const lottery::StateRead& read) {
+    const auto history = rpc::decode_known<lottery::HistoryView>(read.reply.body);
+    std::int64_t sum = 0;
+    for (const auto* const rows : {&history.rows, &history.others}) {
+      for (const lottery::HistoryRow& row : *rows) {
+        sum += row.to_balance;
+      }
+    }
+    const std::int64_t balance = context.reference.state().balance_of(read.query.user);
+    expect(history.earlier != 0 || sum == balance, context.at,
+           "the history of {} adds up to {}, and the balance is {}", read.query.user,
+           lottery::money(sum), lottery::money(balance));
   }
 
   PerProcess<Process> processes_;

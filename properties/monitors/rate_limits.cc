@@ -2,8 +2,8 @@
 // properties accept "too many" at any time, and never demand it.
 //
 // Oracle: the requests and the wrong passwords that one process has seen. Blind: limits across
-// servers and restarts, which the lottery does not have. Nor does it limit new names and addresses
-// while its tables are full.
+// servers and restarts, which the lottery does not have. Nor does it limit new addresses while its
+// table is full.
 #include "properties/monitors/by_address.h"
 #include "properties/monitors/monitor.h"
 #include "properties/monitors/site_visit.h"
@@ -110,8 +110,7 @@ class RateLimits final : public Monitor {
       Counts& wrong = processes_.of(context.host).wrong_proofs;
       if (judged->is_right) {
         wrong.erase(judged->name);
-      } else if (Count* const count =
-                     count_of(context, wrong, judged->name, threshold("accounts.names_counted"))) {
+      } else if (Count* const count = count_of(context, wrong, judged->name, INT64_MAX)) {
         *count = {count->used + 1,
                   context.now() + std::chrono::seconds(threshold("accounts.lockout_s"))};
       }

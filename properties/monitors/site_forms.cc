@@ -88,11 +88,18 @@ void SiteRequests::judge_message(const Context& context, const SiteVisit& visit,
   }
   require(context, raises_an_alert(visit) == (status >= 300),
           "a form ends in an alert if and only if its order failed", visit.path());
+  if (status >= 500 && !order.response.headers.contains(lottery::kReasonHeader) &&
+      !order.request.target.starts_with(lottery::kAccountsPath)) {
+    require(context, visit.response.status == 503 && visit.says("value=\"" + visit.typed("key")),
+            "a form without an outcome can be sent again under its key", visit.path());
+  }
   const bool is_busy =
       !order.response.headers.contains(lottery::kReasonHeader) &&
       status >= (order.request.target.starts_with(lottery::kAccountsPath) ? 404 : 500);
   if (status >= 400 && visit.response.status != 503) {
-    const std::string detail = member_of_answer(order, "detail");
+    const std::string detail = member_of_answer(order, "error") == "key_reused"
+                                   ? "This form was sent before"
+                                   : member_of_answer(order, "detail");
     const std::string unescaped = detail.substr(0, detail.find_first_of("\"'<>&"));
     require(context,
             is_busy || detail.empty()

@@ -114,7 +114,11 @@ class ConfirmedInLog final : public OccasionalProperty {
       require(was_stored(std::not_fn(has_factor)), "the second factor is still on");
     }
     if (deed == "codes" && !answer.recovery_codes.empty()) {
-      require(was_stored([&](const rpc::Json& guard) { return has_codes(guard, answer); }),
+      // A form that is sent again gets the codes that it has made before.
+      const bool were_current =
+          request.guards > 0 && has_codes(account.guards[request.guards - 1], answer);
+      require(were_current ||
+                  was_stored([&](const rpc::Json& guard) { return has_codes(guard, answer); }),
               "these codes are not");
     }
   }

@@ -8,6 +8,7 @@
 #include "properties/pages/past.h"
 #include "properties/pages/text.h"
 #include "system/lottery/protocol/player_events.h"
+#include "system/lottery/web/forms.h"
 
 namespace properties {
 
@@ -17,6 +18,10 @@ class MessagesShown final : public OccasionalProperty {
   explicit MessagesShown(const Past& past) : past_(past) {}
 
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
+      numbers_[ordered->user] =
+          lottery::number_in(lottery::field(lottery::parse_form(ordered->form), "number"));
+    }
     const auto* read = event.as<lottery::PlayerRead>();
     if (read == nullptr) {
       return;
@@ -31,7 +36,8 @@ class MessagesShown final : public OccasionalProperty {
         alert.starts_with("We have no answer yet")) {
       return;
     }
-    const KeyRow* row = evidence.reference.state().key_row(read->user, read->key);
+    const KeyRow* row =
+        evidence.reference.state().key_row(read->user, read->key + numbers_[read->user]);
     if (read->order == "/buy" && row != nullptr && error_word(row->reply.body) == "sold_out") {
       expect(alert.starts_with("All tickets with this number are taken"), at,
              "{} says \"{}\" of a number that is sold out", page_text::name_of(*read), alert);
@@ -72,6 +78,7 @@ class MessagesShown final : public OccasionalProperty {
   }
 
   const Past& past_;
+  std::map<std::string, std::string> numbers_;  // in the latest form of each player
 };
 
 template Checker make_property<MessagesShown>(const SharedEvidence&);

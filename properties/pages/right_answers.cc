@@ -20,11 +20,6 @@ class RightAnswers final : public OccasionalProperty {
     if (evidence.outside->true_time_us() / 1'000'000 + ahead_s >= got->signed_in_until_s) {
       return;
     }
-    // A WebSocket is refused in the same way when the ledger cannot say who is signed in.
-    if (got->right_words != "no_user" && page_text::has(got->answer, "no_user") &&
-        !evidence.outside->is_untouched()) {
-      return;
-    }
     for (const char* busy : {"Too much is going on", "We have no answer yet", "Too many", "in line",
                              "has been upgraded"}) {
       if (page_text::has(got->answer, busy)) {

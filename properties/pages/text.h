@@ -4,7 +4,8 @@
 // Limits:
 // - The properties find what a page says by its words. Who changes the words of a page must change
 //   them here, and in the player.
-// - Players have no scripts. What the script of a page keeps and shows is judged by S19, S35 and
+// - Players run only the part of the script that sends forms. What the script of a page keeps and
+// shows is judged by S19, S35 and
 //   S49, and `tests/e2e/website` runs both in a browser.
 #pragma once
 

@@ -74,7 +74,8 @@ class TicketsShown final : public OccasionalProperty {
   };
 
   void judge_ticket_page(simnet::Time at, const lottery::PlayerRead& read) {
-    if (page_text::has(read.text, "Too much is going on now")) {
+    if (page_text::has(read.text, "Too much is going on now") ||
+        page_text::has(read.text, "We have no answer yet")) {
       return;
     }
     const Past::OfPurchase* purchase =

@@ -149,8 +149,16 @@ std::optional<lottery::Reply> ReferenceLedger::read(const lottery::LedgerQuery& 
   }
   if (what == "figures") {
     const auto in = [this](std::string_view id) { return books_.account(id).balance(); };
-    return found_view(lottery::FiguresView{in(account::kHouse), -in(account::kSettled), -in("FEES"),
-                                           -in("DISPUTES")});
+    lottery::FiguresView view{in(account::kHouse), -in(account::kSettled), -in("FEES"),
+                              -in("DISPUTES")};
+    const std::string notes = lottery::standing_note("");
+    view.lacks_verified_users =
+        !house_rules().verified_only.empty() &&
+        std::ranges::none_of(sessions_.all(), [&](const auto& session) {
+          return session.first.starts_with(notes) &&
+                 !standing(session.first.substr(notes.size())).verified.empty();
+        });
+    return found_view(view);
   }
   return what == "states"        ? found_view(counts_by_state(*this))
          : what == "parked_jobs" ? found_view(jobs_.parked())
@@ -200,7 +208,8 @@ std::optional<lottery::Reply> ReferenceLedger::read_of_user(
     if (draw(own->draw)->state == DrawState::settled) {
       return std::nullopt;  // it may be in the archive, where this read does not look
     }
-    const bool waits = payments_.contains(own->bank_key) && payment_view(own->bank_key).is_wanted;
+    const bool waits = payments_.contains(own->bank_key) && payment_view(own->bank_key).is_wanted &&
+                       house_rules().sales_stopped.empty();
     return found_view(lottery::ConfirmationView{waits ? payments_.at(own->bank_key).url : ""});
   }
   if (what == "outcome") {

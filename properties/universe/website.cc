@@ -80,10 +80,11 @@ class PagesOrApi final : public lottery::Front {
     co_return co_await api(std::move(request));
   }
   // Phones say themselves whose they are.
-  env::awaitable<void> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override {
-    if (is_of_a_browser(*request)) {
-      co_await website_.identify(request, std::move(api));
+  env::awaitable<bool> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override {
+    if (!is_of_a_browser(*request)) {
+      co_return true;
     }
+    co_return co_await website_.identify(request, std::move(api));
   }
   void on_sign_out(std::function<void(const std::string& user)> told) override {
     website_.on_sign_out(std::move(told));

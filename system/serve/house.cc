@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/sha256.h"
+#include "system/rpc/serve.h"
 #include "system/serve/backup/backup_offer.h"
 #include "system/serve/currency.h"
 #include "system/serve/office.h"
@@ -39,6 +40,9 @@ lottery::Deployment deployment_of(const Plan& plan, const HouseOptions& options)
   };
   if (options.payments) {
     deployment.payments = options.payments->options;
+    if (std::optional<lottery::KeyTerms>& key = deployment.payments->key) {
+      key->has_live_mark = std::filesystem::exists(options.folder + "/" + kLiveMark);
+    }
     // This secret stays the same in a restore.
     deployment.payments->lottery =
         lottery::hex_of(lottery::sha256("payments " + secrets.seeds)).substr(0, 12);
@@ -85,6 +89,15 @@ bool lives_on_its_disk(lottery::Role role) {
          role == lottery::Role::auditor;
 }
 
+env::awaitable<void> hang_up(env::Stream /*stream*/) { co_return; }
+
+// The operators' page connects to each server. These two have no port of their own.
+void show_life(env::Env& env, lottery::Role role) {
+  if (role == lottery::Role::controller || role == lottery::Role::backoffice) {
+    rpc::serve_streams(env, lottery::kHttpPort, hang_up);
+  }
+}
+
 }  // namespace
 
 House::House(real::Loop& io, HouseOptions options)
@@ -124,6 +137,7 @@ House::House(real::Loop& io, HouseOptions options)
   for (const auto& server : servers_) {
     if (failure().empty()) {  // else nothing more is stored: see DataFolder::require_log()
       server->service = lottery::start(server->env, deployment_, server->site);
+      show_life(server->env, server->site.role);
     }
   }
   for (const auto& server : servers_) {
@@ -134,13 +148,6 @@ House::House(real::Loop& io, HouseOptions options)
       } catch (const StartError& error) {
         failed(server->site.name, error.what());
       }
-    }
-  }
-  if (failure().empty() && plan_.gates.empty() && options_.payments) {
-    try {
-      note_live_key(options_.folder, *options_.payments);
-    } catch (const StartError& error) {
-      failed(kLiveMark, error.what());
     }
   }
   for (const auto& thread : threads_) {
@@ -200,10 +207,7 @@ void House::find_copies() {
   }
   if (plan_.gates.empty()) {
     require_same_age(folders.at(lottery::Role::ledger), folders.at(lottery::Role::bank));
-    remove_unused_live_mark(options_.folder, folders.at(lottery::Role::ledger), options_.payments);
-    if (options_.payments) {
-      require_no_play_money(options_.folder, folders.at(lottery::Role::ledger), *options_.payments);
-    } else {
+    if (!options_.payments) {
       require_no_provider(folders.at(lottery::Role::ledger));
     }
   }

@@ -28,7 +28,7 @@ std::string without_marks(std::string text) {
   return text;
 }
 
-// Errors: store::Error, as for the next four.
+// Errors: store::Error, as for the next two.
 bool has_rows(const std::string& ledger, const std::string& table) {
   if (!std::filesystem::exists(ledger + "/books.db")) {
     return false;
@@ -80,31 +80,6 @@ bool log_adds_provider(const std::string& ledger) {
                          uses_provider);
 }
 
-// Only the rules know which commands leave a notification.
-bool has_notified(const std::string& ledger) {
-  store::ReadOnlyDisk disk;
-  store::Database books(disk.file(ledger + "/books.db"));
-  lottery::LedgerState state(books);
-  state.only_look();
-  const auto notifies = [&](const lottery::Entry& entry) {
-    state.apply(entry);
-    return state.outbox(0, 1).last != 0;
-  };
-  return state.outbox(0, 1).last != 0 ||
-         any_entry_after(static_cast<raft::Index>(state.applied_index()),
-                         disk.file(ledger + "/log"), notifies);
-}
-
-bool has_sold(const std::string& ledger) {
-  return has_rows(ledger, "outbox") || has_notified(ledger);
-}
-
-bool is_live(const Payments& payments) { return payments.options.api_key.find("_live_") == 2; }
-
-bool is_first_live_key(const std::string& data, const Payments& payments) {
-  return is_live(payments) && !std::filesystem::exists(data + "/" + kLiveMark);
-}
-
 }  // namespace
 
 void read_payment_keys(const std::string& file, lottery::PaymentOptions& options) {
@@ -148,41 +123,6 @@ void require_no_provider(const std::string& ledger) try {
   }
 } catch (const store::Error&) {
   // The ledger says so when it starts. Its rules give the built-in bank no payment of a provider.
-}
-
-void require_no_play_money(const std::string& data, const std::string& ledger,
-                           const Payments& payments) try {
-  if (is_first_live_key(data, payments) && !payments.keeps_play_money && has_sold(ledger)) {
-    throw StartError(data +
-                     ": this lottery may have run without a live key, and would pay out for real "
-                     "what was won with play money. Use a new folder, or say --keep-play-money");
-  }
-} catch (const store::Error& error) {
-  throw StartError(ledger + ": " + error.what() +
-                   ". So nothing shows that this lottery has no play money, which a live key would "
-                   "pay out for real. `drawproof doctor " +
-                   data + "` says how to repair it");
-}
-
-void note_live_key(const std::string& data, const Payments& payments) {
-  if (is_first_live_key(data, payments)) {
-    replace_file(data, kLiveMark,
-                 [](const std::string&) { return "This lottery has a live key.\n"; });
-  }
-}
-
-void remove_unused_live_mark(const std::string& data, const std::string& ledger,
-                             const std::optional<Payments>& payments) try {
-  const std::string mark = data + "/" + kLiveMark;
-  if ((payments && is_live(*payments)) || !std::filesystem::exists(mark) || has_sold(ledger)) {
-    return;
-  }
-  std::error_code error;
-  if (!std::filesystem::remove(mark, error) || !sync_folder(data)) {
-    throw StartError(mark + ": it cannot be removed: " + std::strerror(errno));
-  }
-} catch (const store::Error&) {
-  // The ledger says so when it starts, and sells nothing.
 }
 
 }  // namespace serve

@@ -17,14 +17,13 @@ void Attempts::note(const std::string& name, bool right, env::Instant now) {
     wrong_.erase(name);
     return;
   }
-  if (wrong_.size() >= kNames) {
+  if (wrong_.size() >= kNames && now >= next_sweep_) {
     std::erase_if(wrong_, [now](const auto& entry) { return now >= entry.second.until; });
+    next_sweep_ = now + std::chrono::seconds(1);
   }
-  if (wrong_.size() < kNames || wrong_.contains(name)) {
-    Wrong& wrong = wrong_[name];
-    wrong.count = now >= wrong.until ? 1 : wrong.count + 1;
-    wrong.until = now + kWait.get();
-  }
+  Wrong& wrong = wrong_[name];
+  wrong.count = now >= wrong.until ? 1 : wrong.count + 1;
+  wrong.until = now + kWait.get();
 }
 
 }  // namespace lottery

@@ -21,7 +21,8 @@ class Attempts {
   void note(const std::string& name, bool right, env::Instant now);
 
  private:
-  // Remembered; the memory must not grow for ever.
+  // From so many on, those whose time is over are forgotten. No other limit is needed: each name
+  // costs the time of hashing a password.
   static inline const probe::Threshold<std::size_t> kNames{
       "accounts.names_counted", 100'000, {1, 2}};
 
@@ -30,6 +31,7 @@ class Attempts {
     env::Instant until{};
   };
   std::map<std::string, Wrong> wrong_;
+  env::Instant next_sweep_{};
 };
 
 }  // namespace lottery

@@ -35,7 +35,7 @@ Registry::Response Registry::pay_out(Asked asked, rpc::HttpRequest request) {
   request.body = body.dump();
   const std::string destination =
       hex_of(sha256(body.at("account").get<std::string>())).substr(0, 32);
-  const std::optional<Guard> known = co_await Accounts::guard(asked.wish.name, asked.api);
+  const std::optional<Guard> known = co_await current_guard(asked);
   if (!known) {
     co_return not_now();
   }

@@ -1,6 +1,7 @@
 #include "system/lottery/accounts/guard.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "system/lottery/protocol/sha256.h"
 #include "system/rpc/codec.h"
@@ -43,22 +44,29 @@ void clear_recovery_codes(Guard& guard, std::int64_t password_version) {
   guard.recovered_passwords.clear();
 }
 
+void follow_password(Guard& guard, std::int64_t password_version) {
+  if (guard.next_password != 0 && password_version >= guard.next_password) {
+    guard.salt = std::exchange(guard.next_salt, "");
+    guard.destinations.clear();
+    guard.next_password = 0;
+  }
+}
+
 // The guard may name a later password, because it is read after this one.
 bool are_codes_valid(const Guard& guard, const StoredPassword& password) {
   return guard.codes_password == 0 || guard.codes_password >= password.version ||
          std::ranges::count(guard.recovered_passwords, digest_of_password(password)) > 0;
 }
 
-bool extend_codes_to(Guard& guard, const StoredPassword& next) {
+void extend_codes_to(Guard& guard, const StoredPassword& next) {
   if (guard.codes_password == 0) {
-    return false;
+    return;
   }
   guard.codes_password = std::max(guard.codes_password, next.version - 1);
   if (guard.recovered_passwords.size() >= kRecoveredPasswordsKept) {
     guard.recovered_passwords.erase(guard.recovered_passwords.begin());
   }
   guard.recovered_passwords.push_back(digest_of_password(next));
-  return true;
 }
 
 }  // namespace lottery

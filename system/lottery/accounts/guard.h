@@ -5,7 +5,8 @@
 //
 // The password is another session, and no write changes both. So recovery codes that were made with
 // a password name it, and the one write that replaces the password also makes them void. Only a
-// password that one of these codes has set leaves the others valid.
+// password that one of these codes has set leaves the others valid. In the same way the guard says,
+// before a password is replaced, what is to become of it afterwards.
 #pragma once
 
 #include <boost/describe.hpp>
@@ -27,7 +28,7 @@ struct Guard {
   std::int64_t used_step = 0;       // of the latest one-time code
   std::vector<std::string> codes;   // a hash of each recovery code that is left
   std::int64_t version = 0;         // of the session, as it was read
-  std::string first_salt = {};      // from which the recovery codes of the sign-up follow
+  std::string first_salt = {};      // from which `codes` follow, so that they can be shown again
   std::int64_t wrong_codes = 0;     // one-time codes, in a row
   std::int64_t locked_until_s = 0;  // Unix time before which no one-time code is tried
   std::vector<std::string> destinations = {};  // a hash of each that payouts may go to
@@ -35,10 +36,15 @@ struct Guard {
   std::int64_t codes_password = 0;
   // A digest of each later password that one of `codes` has set, or is about to set.
   std::vector<std::string> recovered_passwords = {};
+  std::string codes_key = {};  // of the form that has made `codes` from `first_salt`
+  // The version of a password that is being set, and `salt` from then on; 0: none is.
+  std::int64_t next_password = 0;
+  std::string next_salt = {};
 };
 BOOST_DESCRIBE_STRUCT(Guard, (),
                       (salt, used_step, codes, first_salt, wrong_codes, locked_until_s,
-                       destinations, codes_password, recovered_passwords))
+                       destinations, codes_password, recovered_passwords, codes_key, next_password,
+                       next_salt))
 
 // Version 0 gives an empty one.
 Guard guard_in(const SessionView& note);
@@ -52,6 +58,10 @@ std::string add_recovery_code(Guard& guard, std::string_view digits);
 // `password_version`: see Guard::codes_password.
 void clear_recovery_codes(Guard& guard, std::int64_t password_version = 0);
 
+// If the password of Guard::next_password has been set, undoes what was done with the old one in
+// the meantime.
+void follow_password(Guard& guard, std::int64_t password_version);
+
 // A password as the ledger keeps it.
 struct StoredPassword {
   std::int64_t version = 0;  // how many the account has had; 0: there is no such account
@@ -60,8 +70,8 @@ struct StoredPassword {
 
 // Whether the codes work while the account has this password.
 bool are_codes_valid(const Guard& guard, const StoredPassword& password);
-// Keeps the codes valid if `next` replaces the password. Returns whether the guard has to be stored
-// first. REQUIRES: they are valid with the version before it.
-bool extend_codes_to(Guard& guard, const StoredPassword& next);
+// Keeps the codes valid if `next` replaces the password. REQUIRES: they are valid with the version
+// before it.
+void extend_codes_to(Guard& guard, const StoredPassword& next);
 
 }  // namespace lottery

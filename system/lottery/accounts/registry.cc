@@ -217,7 +217,7 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
   if (!attempts_.may_try(wish.name, env_.now())) {
     co_return too_many_tries();
   }
-  const std::optional<Guard> known = co_await Accounts::guard(wish.name, asked.api);
+  const std::optional<Guard> known = co_await current_guard(asked);
   const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api, version);
   if (checked == Done::refused) {
     probe::tracepoint(ProofJudged{wish.name, false});
@@ -228,6 +228,7 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
     co_return not_now();
   }
   *guard = *known;
+  follow_password(*guard, *version);
   if (!attempts_.may_try(wish.name, env_.now())) {  // many may have tried at once
     co_return too_many_tries();
   }
@@ -286,8 +287,7 @@ Registry::Response Registry::recover(Asked asked) {
   const std::string bound =
       factors_signer_.sign("recovery " + plain_code(wish.code) + " " + wish.new_password);
   const auto unused = std::ranges::find(guard->codes, hex_of(sha256(plain_code(wish.code))));
-  const bool is_first_try = unused != guard->codes.end();
-  if (is_first_try) {
+  if (unused != guard->codes.end()) {
     *unused = bound;
   }
   if (std::ranges::count(guard->codes, bound) == 0 || !are_codes_valid(*guard, *old)) {
@@ -296,7 +296,11 @@ Registry::Response Registry::recover(Asked asked) {
   StoredPassword next{old->version + 1, {}};
   next.hash = co_await accounts_.hash(wish.new_password);
   Done done = next.hash.empty() ? Done::unavailable : Done::done;
-  if (done == Done::done && (extend_codes_to(*guard, next) || is_first_try)) {
+  if (done == Done::done) {
+    follow_password(*guard, old->version);
+    extend_codes_to(*guard, next);
+    guard->next_password = next.version;
+    guard->next_salt.clear();
     done = co_await keep(asked, *guard);
   }
   if (done == Done::done) {
@@ -335,10 +339,13 @@ Registry::Response Registry::begin_anew(Asked asked, std::int64_t version, bool 
 Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t version,
                                                    Guard wanted) {
   constexpr int kTries = 3;
+  // First, because the guard no longer shows afterwards that anything is left to do.
+  const std::optional<std::int64_t> ended = co_await logins_.end_all(asked.wish.name, asked.api);
   Done stored = Done::unavailable;
-  for (int tries = 0; tries < kTries && stored != Done::done; ++tries) {
+  for (int tries = 0; ended && tries < kTries && stored != Done::done; ++tries) {
     std::optional<Guard> guard = co_await Accounts::guard(asked.wish.name, asked.api);
     if (guard) {
+      follow_password(*guard, version);
       guard->salt = wanted.salt;
       guard->destinations.clear();
       count_code(*guard, true);
@@ -358,6 +365,26 @@ Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t ver
                              "and the same new password."
                            : "You have a new password, but earlier recovery codes and sign-ins may "
                              "still work. Please change it once more.");
+}
+
+// The server that has replaced the password may have failed before it could shut the old one out.
+// Then this request does that, and has to be repeated: it may be the thief's.
+env::awaitable<std::optional<Guard>> Registry::current_guard(Asked asked) {
+  std::optional<Guard> guard = co_await Accounts::guard(asked.wish.name, asked.api);
+  if (!guard || guard->next_password == 0) {
+    co_return guard;
+  }
+  const std::optional<std::int64_t> version =
+      co_await Accounts::version(asked.wish.name, asked.api);
+  if (!version || *version < guard->next_password) {
+    co_return version ? guard : std::nullopt;
+  }
+  const std::optional<std::int64_t> ended = co_await logins_.end_all(asked.wish.name, asked.api);
+  if (ended) {
+    follow_password(*guard, *version);
+    co_await keep(asked, *guard);
+  }
+  co_return std::nullopt;
 }
 
 Registry::Response Registry::look_after(Asked asked) {
@@ -381,8 +408,10 @@ Registry::Response Registry::look_after(Asked asked) {
     co_return co_await show_first_codes(std::move(asked));
   }
   if (asked.deed == "guard") {
-    const std::optional<Guard> guard = co_await Accounts::guard(name, asked.api);
-    const std::string salt = nonce();
+    const std::optional<Guard> guard = co_await current_guard(asked);
+    // The offer of a refused form is in the user's app already. That of a factor in use is secret.
+    const bool is_renewed = guard && guard->salt.empty() && !asked.wish.salt.empty();
+    const std::string salt = is_renewed ? asked.wish.salt : nonce();
     co_return guard ? with_view({"",
                                  !guard->salt.empty(),
                                  std::ssize(guard->codes),
@@ -410,15 +439,15 @@ Registry::Response Registry::change(Asked asked) {
   if (proof.status != 200) {
     co_return proof;
   }
-  AccountView view;
-  if (asked.deed != "no-factor") {
-    // A thief who knew the password may have made them.
-    clear_recovery_codes(guard, asked.deed == "codes" ? version : 0);
-  }
   if (asked.deed == "codes") {
-    for (int i = 0; i < kRecoveryCodes; ++i) {
-      view.codes.push_back(add_recovery_code(guard, nonce()));
-    }
+    co_return co_await renew_codes(std::move(asked), std::move(guard), version);
+  }
+  if (asked.deed != "no-factor") {
+    clear_recovery_codes(guard);  // a thief who knew the password may have made them
+  }
+  if (asked.deed == "password") {
+    guard.next_password = version + 1;
+    guard.next_salt = guard.salt;
   } else if (asked.deed == "no-factor") {
     guard.salt.clear();
   } else if (asked.deed == "factor") {
@@ -438,8 +467,8 @@ Registry::Response Registry::change(Asked asked) {
     }
     co_return co_await shut_out_old_password(std::move(asked), version + 1, std::move(guard));
   }
-  if (stored != Done::done || asked.deed == "codes") {
-    co_return stored == Done::done ? with_view(view) : not_now();
+  if (stored != Done::done) {
+    co_return not_now();
   }
   co_return co_await begin_anew(std::move(asked), version, !guard.salt.empty());
 }

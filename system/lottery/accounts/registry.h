@@ -9,10 +9,10 @@
 //   ... and with a sign-in:
 //     who          nothing
 //     first-codes  nothing; for a while after a sign-up the answer has its recovery codes
-//     guard        nothing; the answer offers a new secret for a second factor
+//     guard        the salt of an earlier offer, or nothing; the answer offers a second factor
 //     sign-out, sign-out-all
 //     password     password, new_password
-//     codes        password; the answer has ten new recovery codes
+//     codes        password, and a key as salt; ten new recovery codes, the same for one key
 //     factor       password, the salt of the offer, and its code
 //     no-factor    password
 //
@@ -98,6 +98,8 @@ class Registry {
   Response sign_in(Asked asked);
   Response recover(Asked asked);
   Response look_after(Asked asked);
+  // Also after a change of the password that was interrupted. Null: the ledger has not answered.
+  env::awaitable<std::optional<Guard>> current_guard(Asked asked);
   Response change(Asked asked);
   // `version`: of the new password. `wanted`: the guard that is to go with it.
   Response shut_out_old_password(Asked asked, std::int64_t version, Guard wanted);
@@ -117,6 +119,9 @@ class Registry {
   std::vector<std::string> add_first_codes(const std::string& name, Guard& guard) const;
   env::awaitable<void> make_first_codes(Asked asked);
   Response show_first_codes(Asked asked);
+  // Those that follow from its salt. Empty: one was used, or they were replaced.
+  std::vector<std::string> unused_codes(const std::string& name, const Guard& guard) const;
+  Response renew_codes(Asked asked, Guard guard, std::int64_t password_version);
   // destinations.cc
   Response pay_out(Asked asked, rpc::HttpRequest request);
 

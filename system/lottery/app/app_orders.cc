@@ -151,7 +151,9 @@ env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
 // Does not wait for the bank: the user sees at once that the money has left his balance.
 env::awaitable<rpc::HttpResponse> App::pay_out(rpc::HttpRequest request) {
   auto body = rpc::try_decode<WithdrawalRequest>(request.body);
-  if (!body) {
+  // The ledger refuses an empty account, but not one of spaces.
+  if (!body ||
+      (!body->account.empty() && body->account.find_first_not_of(" \t\r\n") == std::string::npos)) {
     co_return bad_request();
   }
   Command command = Withdraw{request.header(kUserHeader), request.header(kKeyHeader), body->amount,

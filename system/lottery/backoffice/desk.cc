@@ -7,6 +7,7 @@
 
 #include "system/lottery/accounts/guard.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/sha256.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
 #include "system/rpc/event.h"
@@ -23,6 +24,10 @@ rpc::HttpResponse passed_on(const env::Result<LedgerReply>& reply) {
   return reply ? rpc::json_response(reply->status, reply->body)
                : unavailable_response(reply.error(),
                                       "The ledger has not answered. Please try again.");
+}
+
+rpc::HttpResponse ledger_is_silent() {
+  return desk_error(503, "unavailable", "The ledger has not answered. Please try again.");
 }
 
 rpc::HttpResponse lacks_a_reason() {
@@ -43,17 +48,26 @@ bool is_signed_with_blanks(const std::string& text) {
 }  // namespace
 
 Desk::Desk(env::Env& env, const LedgerMembers& ledger, PaymentProvider* provider,
-           std::function<PaymentHealth()> health)
+           std::function<PaymentHealth()> health, std::string secret)
     : env_(env),
       ledger_(env, ledger),
       provider_(provider),
       health_(std::move(health)),
+      secret_(std::move(secret)),
       reconciliation_(env, ledger_, provider),
+      aside_(env),
       server_(rpc::serve_http(env, kDeskPort, [this](rpc::HttpRequest request) {
         return handle(std::move(request));
-      })) {}
+      })) {
+  if (provider_ != nullptr) {
+    aside_.spawn(close_payment_pages());  // the desk that has stopped sales may have failed
+  }
+}
 
-env::awaitable<void> Desk::drain(env::Instant deadline) { co_await server_->drain(deadline); }
+env::awaitable<void> Desk::drain(env::Instant deadline) {
+  co_await server_->drain(deadline);
+  aside_.cancel();
+}
 
 env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   constexpr std::string_view kMoney = "/money/";
@@ -108,7 +122,8 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
     co_return co_await correct(std::move(*correction));
   }
   if (resetting) {
-    co_return co_await reset(std::move(*resetting));
+    std::string key = request.header(kKeyHeader);
+    co_return co_await reset(std::move(*resetting), std::move(key));
   }
   co_return co_await carry_out(std::move(command));
 }
@@ -127,7 +142,10 @@ env::awaitable<rpc::HttpResponse> Desk::carry_out(Command command) {
   const auto* const settling = std::get_if<SettleStray>(&command);
   const auto* const confirming = std::get_if<ConfirmRestore>(&command);
   if (settling == nullptr && confirming == nullptr) {
-    const env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command));
+    const env::Result<LedgerReply> reply = co_await ledger_.propose(command);
+    if (reply && reply->status == 200) {
+      co_await follow_up(std::move(command), reply->body);
+    }
     co_return passed_on(reply);
   }
   // These move money before the ledger sees their signature.
@@ -186,11 +204,15 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   if (!known || known->status != 200) {
     co_return passed_on(known);
   }
-  const std::string role = rpc::decode_known<ConductView>(known->body).standing.role;
+  const StandingView own = rpc::decode_known<ConductView>(known->body).standing;
+  const std::string& role = own.role;
   const bool is_small =
       request->method == "GET" || request->target == "/refund" || request->target == "/mark";
   if (staff.empty() || role.empty() || (role != "manager" && !is_small)) {
     co_return desk_error(403, "forbidden", "Your role does not allow this.");
+  }
+  if (!own.blocked.empty()) {
+    co_return desk_error(403, "forbidden", "Your account is blocked.");
   }
   if (request->method == "GET") {
     co_return std::nullopt;
@@ -206,13 +228,11 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   if (const rpc::Json name = body.value("customer", rpc::Json());
       request->target == "/reset" && name.is_string()) {
     std::string customer = name.get<std::string>();
-    linear = {std::string(kLinear), 0};
-    const env::Result<LedgerReply> other =
-        co_await ledger_.conduct(std::move(customer), std::move(linear));
-    if (!other || other->status != 200) {
-      co_return passed_on(other);
+    const std::optional<StandingView> other = co_await standing_of(std::move(customer));
+    if (!other) {
+      co_return ledger_is_silent();
     }
-    is_for_operators = !rpc::decode_known<ConductView>(other->body).standing.role.empty();
+    is_for_operators = !other->role.empty();
   }
   if (is_for_operators) {
     co_return desk_error(403, "forbidden", "Only operators may change this.");
@@ -244,8 +264,41 @@ env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_of(rpc::HttpReque
   if (is_own) {
     co_return desk_error(403, "forbidden", "This concerns yourself. Please ask a colleague.");
   }
+  if (const rpc::Json name = body.value("customer", rpc::Json());
+      role != "manager" && request->target == "/mark" && name.is_string()) {
+    std::string customer = name.get<std::string>();
+    const bool is_about_block = body.value("mark", rpc::Json()) == "blocked";
+    std::optional<rpc::HttpResponse> refusal =
+        co_await refusal_to_support(std::move(customer), is_about_block);
+    if (refusal) {
+      co_return refusal;
+    }
+  }
   body["staff"] = staff;
   request->body = rpc::text_of(body);
+  co_return std::nullopt;
+}
+
+env::awaitable<std::optional<rpc::HttpResponse>> Desk::refusal_to_support(std::string customer,
+                                                                          bool is_about_block) {
+  const std::optional<StandingView> marked = co_await standing_of(std::move(customer));
+  if (!marked) {
+    co_return ledger_is_silent();
+  }
+  if (!marked->role.empty()) {
+    co_return desk_error(403, "forbidden", "Only a manager may do this to one of the staff.");
+  }
+  if (!is_about_block || marked->blocked.empty()) {
+    co_return std::nullopt;
+  }
+  std::string name = marked->blocked.substr(0, marked->blocked.find(':'));
+  const std::optional<StandingView> blocker = co_await standing_of(std::move(name));
+  if (!blocker) {
+    co_return ledger_is_silent();
+  }
+  if (blocker->role != "support") {
+    co_return desk_error(403, "forbidden", "Only a manager may change this block.");
+  }
   co_return std::nullopt;
 }
 
@@ -271,10 +324,11 @@ env::awaitable<rpc::HttpResponse> Desk::customer(std::string path) {
       co_return passed_on(*part);
     }
   }
-  const CustomerView view{account->status == 200, rpc::decode_known<BalanceView>(balance->body),
-                          rpc::decode_known<ConductView>(conduct->body),
-                          rpc::decode_known<PurchaseViews>(under_way->body),
-                          rpc::decode_known<HistoryView>(history->body)};
+  CustomerView view{account->status == 200, rpc::decode_known<BalanceView>(balance->body),
+                    rpc::decode_known<ConductView>(conduct->body),
+                    rpc::decode_known<PurchaseViews>(under_way->body),
+                    rpc::decode_known<HistoryView>(history->body)};
+  view.acts = co_await acts_of(name);
   co_return rpc::json_response(200, rpc::encode(view));
 }
 
@@ -290,28 +344,40 @@ env::awaitable<env::Result<LedgerReply>> Desk::sign(std::string kind, std::strin
 }
 
 // Password and second factor stay until the code is used, so nobody is locked out by a mistake.
-env::awaitable<rpc::HttpResponse> Desk::reset(AccountReset reset) {
+env::awaitable<rpc::HttpResponse> Desk::reset(AccountReset reset, std::string key) {
   env::awaitable<env::Result<LedgerReply>> signing =
       sign("reset", reset.staff, reset.reason, rpc::encode(reset));
   env::Result<LedgerReply> reply = co_await std::move(signing);
-  if (!reply || reply->status != 200) {
-    co_return passed_on(reply);
-  }
   const std::string registrar(kRegistrar);
   const std::string note = std::string(kGuardNote) + reset.customer;
-  Freshness linear{std::string(kLinear), 0};
-  reply = co_await ledger_.session(registrar, note, std::move(linear));
-  if (!reply) {
-    co_return passed_on(reply);
+  const auto code_of = [this](Guard& guard) {
+    clear_recovery_codes(guard);
+    return ResetCode{
+        add_recovery_code(guard, hex_of(sha256("reset " + secret_ + guard.first_salt)))};
+  };
+  // The second try meets what the other half of a double click has stored.
+  for (int tries = 0; tries < 2 && reply && (reply->status == 200 || reply->status == 409);
+       ++tries) {
+    const std::optional<SessionView> stored = co_await session(kRegistrar, note);
+    if (!stored) {
+      co_return ledger_is_silent();
+    }
+    Guard guard = guard_in(*stored);
+    const std::vector<std::string> codes = guard.codes;
+    if (const ResetCode again = code_of(guard);
+        !key.empty() && guard.codes_key == key && guard.codes == codes) {
+      co_return rpc::json_response(200, rpc::encode(again));
+    }
+    guard.codes_key = key;
+    guard.first_salt = random_digits(env_);
+    const ResetCode made = code_of(guard);
+    Command keeping = SessionPut{registrar, note, guard.version + 1, rpc::encode(guard)};
+    reply = co_await ledger_.propose(std::move(keeping));
+    if (reply && reply->status == 200) {
+      co_return rpc::json_response(200, rpc::encode(made));
+    }
   }
-  Guard guard =
-      guard_in(reply->status == 200 ? rpc::decode_known<SessionView>(reply->body) : SessionView());
-  clear_recovery_codes(guard);
-  const ResetCode made{add_recovery_code(guard, random_digits(env_))};
-  Command keeping = SessionPut{registrar, note, guard.version + 1, rpc::encode(guard)};
-  reply = co_await ledger_.propose(std::move(keeping));
-  co_return reply && reply->status == 200 ? rpc::json_response(200, rpc::encode(made))
-                                          : passed_on(reply);
+  co_return passed_on(reply);
 }
 
 env::awaitable<rpc::HttpResponse> Desk::correct(Correction correction) {
@@ -331,6 +397,20 @@ env::awaitable<rpc::HttpResponse> Desk::trail_of(std::string reference) {
     co_return passed_on(reply);
   }
   Trail trail{rpc::decode_known<MoneyView>(reply->body), {}};
+  if (trail.money.reference.starts_with('p')) {
+    Freshness as_read{std::string(kSession), reply->index};
+    const env::Result<LedgerReply> ticket =
+        co_await ledger_.purchase(trail.money.user, trail.money.reference, std::move(as_read));
+    if (!ticket || ticket->status != 200) {
+      co_return passed_on(ticket);
+    }
+    const auto purchase = rpc::decode_known<PurchaseView>(ticket->body);
+    trail.draw = purchase.draw;
+    trail.number = purchase.sku;
+  }
+  if (trail.money.is_refunded_by_staff) {
+    trail.acts = co_await acts_of(trail.money.user);
+  }
   for (std::size_t i = 0; provider_ != nullptr && i < trail.money.payments.size(); ++i) {
     PaymentView payment = trail.money.payments[i];
     std::vector<std::string> lines = co_await provider_->trail(std::move(payment));

@@ -1,6 +1,7 @@
 // Opens the draws of a calendar in time. A draw that exists already stays as it is, so the opener
 // remembers nothing, and several of them do no harm. Draws that have closed too early, as they do
-// while a clock is ahead, are made up for by the next ones.
+// while a clock is ahead, are made up for by the next ones. While the clocks are behind, it closes
+// each draw in time by the public beacon.
 #pragma once
 
 #include <memory>
@@ -31,12 +32,16 @@ class Opener {
 
  private:
   env::awaitable<void> run();
-  // All three return false to be tried again soon.
+  env::awaitable<bool> is_over_by_the_beacon(std::int64_t number);
+  env::awaitable<bool> has_own_beacon(std::int64_t number);
+  // All four return false to be tried again soon.
   env::awaitable<bool> keep_on_sale(std::int64_t first);
   env::awaitable<bool> open(std::int64_t number);
+  env::awaitable<bool> learn_of_key();
   env::awaitable<bool> learn_known_value(BeaconRound* beacon);
 
   env::Env& env_;
+  bool has_live_key_ = false;  // live_key.h
   const OpenerOptions options_;
   LedgerClient ledger_;
   traffic::HttpCaller beacon_;

@@ -160,6 +160,11 @@ env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, S
                                         "The provider has refunded this charge, so the buyer has "
                                         "the money. Settle it without a customer."});
   }
+  if (standing.refunded_in_parts > 0) {
+    co_return reply_with(409, ErrorView{"refunded",
+                                        "A part of this charge was refunded by hand. Settle it "
+                                        "without a customer, which refunds the rest."});
+  }
   if (standing.is == absent) {
     const Reply claimed = co_await claim(charge.movement, "balance");
     if (claimed.status != 200) {
@@ -179,6 +184,10 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
   if (!*is_known) {
     const PaymentView refund = refund_of(charge);
     Standing standing = co_await provider_->look(refund);
+    const std::int64_t rest = charge.amount - standing.refunded_in_parts;
+    if (rest <= 0) {
+      co_return co_await propose(std::move(wish));
+    }
     if (standing.is == absent) {
       const Reply claimed = co_await claim(charge.movement, "card");
       if (claimed.status != 200) {
@@ -198,7 +207,7 @@ env::awaitable<Reply> Reconciliation::refund_and_settle(StrayView charge, Settle
     }
     probe::hit<"desk.stray_charge_refunded">();
     if (!standing.movement.empty()) {
-      RecordStray row{standing.movement, "refund", refund.payment, standing.object, charge.amount};
+      RecordStray row{standing.movement, "refund", refund.payment, standing.object, rest};
       const Reply booked = co_await record_and_settle(std::move(row), wish);
       if (booked.status != 200) {
         co_return booked;
@@ -297,6 +306,27 @@ env::awaitable<bool> Reconciliation::record_unlisted_charges(std::int64_t since_
   co_return true;
 }
 
+// The restored lottery begins no payment before it is confirmed.
+env::awaitable<std::optional<bool>> Reconciliation::has_gone_on_since_the_restore() {
+  std::string id(kRestoreTimeNote);
+  const env::Result<LedgerReply> found = co_await note(std::move(id));
+  if (!found || found->status == kNotFound) {  // releases up to 0.5.0 have not noted the time
+    co_return found ? std::optional(false) : std::nullopt;
+  }
+  const std::int64_t restore_us = std::stoll(rpc::decode_known<SessionView>(found->body).data);
+  const std::optional<MovementRows> charges = co_await provider_->latest_charges(restore_us);
+  const std::optional<std::vector<PayoutMade>> payouts =
+      co_await provider_->payouts_since(restore_us);
+  if (!charges || !payouts) {
+    co_return std::nullopt;
+  }
+  const auto is_later = [restore_us](const auto& payment) { return payment.since_us > restore_us; };
+  if (std::ranges::any_of(charges->rows, is_later) || std::ranges::any_of(*payouts, is_later)) {
+    co_return true;
+  }
+  co_return co_await provider_->call_the_roll(restore_us);
+}
+
 env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
   std::optional<MattersView> matters = co_await all_strays(&ledger_);
   const env::Result<ProviderView> used = co_await ledger_.provider();
@@ -308,6 +338,15 @@ env::awaitable<Reply> Reconciliation::confirm(ConfirmRestore wish) {
     co_return reply_with(200, done);
   }
   if (provider_ != nullptr) {
+    const std::optional<bool> is_outlived = co_await has_gone_on_since_the_restore();
+    if (is_outlived != false) {
+      co_return !is_outlived
+          ? no_answer()
+          : reply_with(409, ErrorView{"not_lost",
+                                      "The original lottery has been running after the restore. To "
+                                      "confirm this copy would refund its sales. If it has ended "
+                                      "for good since, restore the backup again."});
+    }
     const std::optional<std::int64_t> booked =
         co_await book_lost_payouts(matters->restored_us, wish);
     const bool are_closed = co_await provider_->close_pages();

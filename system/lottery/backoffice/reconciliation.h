@@ -37,7 +37,8 @@ class Reconciliation {
   // for, and has not failed, is put on no balance: 409.
   env::awaitable<Reply> settle(SettleStray wish);
   // Books all that the provider has done since the backup, and then lets the lottery sell. 409: a
-  // payout is left of which nobody knows whose it was; then nothing was refunded.
+  // payout is left of which nobody knows whose it was, or the original lottery has gone on
+  // since the restore; then nothing was refunded.
   env::awaitable<Reply> confirm(ConfirmRestore wish);
 
  private:
@@ -45,6 +46,7 @@ class Reconciliation {
   env::awaitable<std::optional<bool>> has_payment(std::string key, std::string object);
   env::awaitable<std::optional<std::int64_t>> book_lost_payouts(std::int64_t since_us,
                                                                 ConfirmRestore wish);
+  env::awaitable<std::optional<bool>> has_gone_on_since_the_restore();
   env::awaitable<bool> read_list_to_its_end();
   env::awaitable<bool> record_unlisted_charges(std::int64_t since_us);
   env::awaitable<Reply> settle_lost(std::vector<StrayView> strays, ConfirmRestore wish,

@@ -42,7 +42,7 @@ const BeaconChain& Beacon::chain_of(std::int64_t round) {
       .first->second;
 }
 
-env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round) {
+env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round, bool is_due) {
   constexpr env::Duration kRelayTimeout = std::chrono::milliseconds(2500);  // workers wait 3 s
   rpc::HttpClient relay(env_, options_.relay);
   rpc::HttpRequest request{"GET",
@@ -62,6 +62,10 @@ env::awaitable<rpc::HttpResponse> Beacon::ask_relay(std::int64_t round) {
   } catch (const rpc::CodecError& error) {
     failed.why = error.what();
   }
+  if (!is_due) {
+    const ErrorView view{"not_published", failed.why};
+    co_return rpc::json_response(404, rpc::encode(view));
+  }
   env_.emit(failed);
   const ErrorView view{"no_value", failed.why};
   co_return rpc::json_response(503, rpc::encode(view));
@@ -75,8 +79,9 @@ env::awaitable<rpc::HttpResponse> Beacon::handle(rpc::HttpRequest request) {
     std::from_chars(request.target.data() + kPublic.size(),
                     request.target.data() + request.target.size(), round);
     const std::int64_t since_us = env::to_unix_us(env_.wall_now()) - kQuicknetRoundZero_us;
-    if (round >= 1 && round <= since_us / kQuicknetPeriod_us) {
-      co_return co_await ask_relay(round);
+    const bool is_early = request.target.ends_with("?early");  // the caller doubts our clock
+    if (round >= 1 && (is_early || round <= since_us / kQuicknetPeriod_us)) {
+      co_return co_await ask_relay(round, !is_early);
     }
     round = -1;
   }

@@ -43,7 +43,7 @@ class Beacon {
 
  private:
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
-  env::awaitable<rpc::HttpResponse> ask_relay(std::int64_t round);
+  env::awaitable<rpc::HttpResponse> ask_relay(std::int64_t round, bool is_due);
   const BeaconChain& chain_of(std::int64_t round);
 
   env::Env& env_;

@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "system/lottery/payments/live_key.h"
 #include "system/lottery/protocol/fleet.h"
 #include "system/lottery/protocol/protocol.h"
 
@@ -26,7 +27,8 @@ bool may_read(Role role, const LedgerQuery& query) {
       return is_among(operation, {"lock", "plan", "replica", "states", "draw", "figures"}) ||
              (operation == "conduct" && query.user.empty());
     case Role::backoffice:
-      return is_among(operation, {"draw", "log_time"});
+      return is_among(operation, {"draw", "result", "log_time"}) ||
+             (operation == "session" && query.id == kKeyNote);
     case Role::auditor:
       return is_among(operation, {"result", "tickets", "outbox"});
     case Role::ledger:
@@ -52,7 +54,7 @@ bool may_give(Role role, const Command& command) {
     case Role::controller:
       return is_for_planners(command);
     case Role::backoffice:
-      return is_one_of<OpenDraw>(command);
+      return is_one_of<OpenDraw, CloseDraw>(command);
     case Role::auditor:
       return is_one_of<AckOutbox>(command);
     default:

@@ -53,8 +53,10 @@ class AppServer {
         cashier_(provider_ ? std::make_unique<Cashier>(env, ledger_members(deployment.sites),
                                                        *provider_, *deployment.payments)
                            : nullptr),
-        desk_(env, ledger_members(deployment.sites), provider_.get(),
-              [this] { return provider_ ? provider_->health() : worker_.health(); }),
+        desk_(
+            env, ledger_members(deployment.sites), provider_.get(),
+            [this] { return provider_ ? provider_->health() : worker_.health(); },
+            deployment.seed_secret),
         app_(App::start(
             env, {deployment.secret, ledger_members(deployment.sites), bank_caller(),
                   [this](rpc::HttpRequest request) { return desk_.answer(std::move(request)); },

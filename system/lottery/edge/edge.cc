@@ -1,6 +1,7 @@
 #include "system/lottery/edge/edge.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "system/lottery/page/assets.h"
@@ -114,23 +115,24 @@ env::awaitable<void> Edge::drain(env::Instant deadline) {
   checks_.stop();
 }
 
-env::awaitable<void> Edge::identify(rpc::HttpRequest* request) {
+env::awaitable<std::optional<std::string>> Edge::identify(rpc::HttpRequest request) {
+  bool is_known = true;
   if (front_ != nullptr) {
     rpc::HttpHandler api = [this](rpc::HttpRequest asked) { return answer(std::move(asked)); };
-    co_await front_->identify(request, std::move(api));
+    is_known = co_await front_->identify(&request, std::move(api));
   }
+  co_return is_known ? std::optional(request.header(kUserHeader)) : std::nullopt;
 }
 
+// Somebody who is taken for a visitor by mistake would never get their own news.
 env::awaitable<std::optional<rpc::HttpResponse>> Edge::refuse_live(rpc::HttpRequest request) {
-  co_await identify(&request);
-  co_return hub_.refuse(request);
+  const std::optional<std::string> user = co_await identify(std::move(request));
+  co_return user ? hub_.refusal() : gateway_error(503, "unavailable");
 }
 
 env::awaitable<void> Edge::serve_live(env::Stream stream, rpc::HttpRequest request) {
-  co_await identify(&request);
-  if (!hub_.refuse(request)) {  // he may have signed out since refuse_live()
-    co_await hub_.serve(std::move(stream), std::move(request));
-  }
+  PushHub::Identify who = std::bind_front(&Edge::identify, this, request);
+  co_await hub_.serve(std::move(stream), std::move(request), std::move(who));
 }
 
 env::awaitable<rpc::HttpResponse> Edge::answer(rpc::HttpRequest request) {

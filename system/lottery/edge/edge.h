@@ -58,8 +58,9 @@ class Edge {
   // For those who want to be told what is new: the answer to whom that is refused, and the service.
   env::awaitable<std::optional<rpc::HttpResponse>> refuse_live(rpc::HttpRequest request);
   env::awaitable<void> serve_live(env::Stream stream, rpc::HttpRequest request);
-  // `front` says who has sent the request; without one, the request itself does.
-  env::awaitable<void> identify(rpc::HttpRequest* request);
+  // `front` says who has sent the request; without one, the request itself does. Empty: nobody
+  // has signed in. Null: nobody can say that now.
+  env::awaitable<std::optional<std::string>> identify(rpc::HttpRequest request);
   // For requests that need not wait, or not any more.
   env::awaitable<rpc::HttpResponse> serve(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> forward(rpc::HttpRequest request);

@@ -25,11 +25,7 @@ PushHub::PushHub(env::Env& env, Feed& feed)
       feed_(feed),
       epoch_(std::string(env.host_name()) + "-" + std::to_string(env.random("push.epoch"))) {}
 
-std::optional<rpc::HttpResponse> PushHub::refuse(const rpc::HttpRequest& request) const {
-  if (request.header(kUserHeader).empty()) {
-    const ErrorView error{"no_user", "Say who you are."};
-    return rpc::json_response(400, rpc::encode(error));
-  }
+std::optional<rpc::HttpResponse> PushHub::refusal() const {
   if (draining_) {
     const ErrorView error{"going_away", "Connect again, to another server."};
     return rpc::json_response(503, rpc::encode(error));
@@ -37,9 +33,12 @@ std::optional<rpc::HttpResponse> PushHub::refuse(const rpc::HttpRequest& request
   return std::nullopt;
 }
 
-env::awaitable<void> PushHub::serve(env::Stream stream, rpc::HttpRequest request) {
-  std::string user = request.header(kUserHeader);
-  const std::int64_t signed_out = signed_out_;
+env::awaitable<void> PushHub::serve(env::Stream stream, rpc::HttpRequest request,
+                                    Identify identify) {
+  std::optional<std::string> user = co_await identify();
+  if (!user || draining_) {
+    co_return;
+  }
   env::Result<rpc::WebSocket> socket =
       co_await rpc::accept_websocket(std::move(stream), std::move(request));
   if (!socket) {
@@ -47,8 +46,9 @@ env::awaitable<void> PushHub::serve(env::Stream stream, rpc::HttpRequest request
   }
   socket->expect_life(env_, kSilence);
   const auto reader =
-      std::make_shared<Reader>(env_, ++served_, std::move(user), std::move(*socket));
-  if (draining_ || signed_out != signed_out_) {  // perhaps he; if not, he connects again
+      std::make_shared<Reader>(env_, ++served_, std::move(*user), std::move(*socket));
+  reader->identify = std::move(identify);
+  if (draining_) {
     reader->farewell = rpc::CloseCode::going_away;
   }
   readers_.emplace(reader->number, reader);
@@ -125,7 +125,7 @@ env::awaitable<void> PushHub::send_missed(ReaderPtr reader, Wanted wanted) {
   if (wanted.topic == kHereTopic) {
     const bool knows = wanted.epoch == epoch_ && wanted.offset == counts_;
     const Pushed now = here(knows ? "position" : "state");
-    push(reader, std::make_shared<const std::string>(rpc::encode(now)));
+    push(reader, encoded(now));
     co_return;
   }
   while (reader->open) {
@@ -133,7 +133,7 @@ env::awaitable<void> PushHub::send_missed(ReaderPtr reader, Wanted wanted) {
     const std::vector<Pushed> missed = co_await feed_.since(std::move(copy));
     for (const Pushed& message : missed) {
       co_await room_for(reader);
-      push(reader, std::make_shared<const std::string>(rpc::encode(message)));
+      push(reader, encoded(message));
     }
     if (!missed.empty()) {
       co_return;
@@ -155,7 +155,7 @@ env::awaitable<void> PushHub::write_to(ReaderPtr reader) {
       reader->open = co_await write_next(reader);
     } else if (env_.now() >= beat) {
       beat = env_.now() + kBeat;
-      push(reader, std::make_shared<const std::string>(rpc::encode(here("position"))));
+      push(reader, encoded(here("position")));
       const env::error_code error = co_await reader->socket.ping();
       reader->open = reader->open && !error;
     } else {
@@ -171,13 +171,25 @@ env::awaitable<void> PushHub::write_to(ReaderPtr reader) {
 env::awaitable<bool> PushHub::write_next(ReaderPtr reader) {
   const Text text = std::move(reader->queue.front());
   reader->queue.pop_front();
-  const env::error_code error = co_await reader->socket.write(*text);
+  if (text->is_private) {
+    const std::optional<std::string> user = co_await reader->identify();
+    if (user != reader->user) {  // they have signed out, perhaps at another edge
+      dismiss(*reader, rpc::CloseCode::going_away);
+      co_return reader->open;
+    }
+  }
+  const env::error_code error = co_await reader->socket.write(text->json);
   const bool was_full = reader->queued_bytes > kQueueMax_bytes / 4;
-  reader->queued_bytes -= text->size();
+  reader->queued_bytes -= text->json.size();
   if (was_full) {
     reader->changed.notify_all();
   }
   co_return reader->open && !error;
+}
+
+PushHub::Text PushHub::encoded(const Pushed& message) {
+  return std::make_shared<const Encoded>(
+      Encoded{rpc::encode(message), message.topic.starts_with("user:")});
 }
 
 void PushHub::tell(const Pushed& message) {
@@ -185,7 +197,7 @@ void PushHub::tell(const Pushed& message) {
   if (found == subscribers_.end()) {
     return;
   }
-  const auto text = std::make_shared<const std::string>(rpc::encode(message));
+  const Text text = encoded(message);
   for (const auto& [number, reader] : found->second) {
     push(reader, text);
   }
@@ -193,7 +205,7 @@ void PushHub::tell(const Pushed& message) {
 
 void PushHub::push(const ReaderPtr& reader, const Text& text) {
   reader->queue.push_back(text);
-  reader->queued_bytes += text->size();
+  reader->queued_bytes += text->json.size();
   if (reader->queued_bytes > kQueueMax_bytes) {
     probe::hit<"push.reader_was_too_slow">();
     end(*reader);
@@ -214,7 +226,6 @@ void PushHub::set_everybody(std::int64_t users) {
 }
 
 void PushHub::dismiss_user(const std::string& user) {
-  ++signed_out_;
   for (const auto& [number, reader] : readers_) {
     if (reader->user == user) {
       dismiss(*reader, rpc::CloseCode::going_away);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,10 +23,13 @@ class PushHub {
  public:
   PushHub(env::Env& env, Feed& feed);
 
-  // The answer to whoever cannot be served now; null: he can.
-  std::optional<rpc::HttpResponse> refuse(const rpc::HttpRequest& request) const;
-  // Serves a connection until it ends. REQUIRES: refuse() has no answer to the request.
-  env::awaitable<void> serve(env::Stream stream, rpc::HttpRequest request);
+  // Says who is signed in on a connection now. Empty: nobody. Null: that is unknown.
+  using Identify = std::function<env::awaitable<std::optional<std::string>>()>;
+
+  // The answer to a request while nobody can be served; else null.
+  std::optional<rpc::HttpResponse> refusal() const;
+  // Serves a connection until it ends. `identify` is asked before each of a user's own messages.
+  env::awaitable<void> serve(env::Stream stream, rpc::HttpRequest request, Identify identify);
 
   std::int64_t connected() const { return static_cast<std::int64_t>(readers_.size()); }
   // So many users are connected to all edges.
@@ -41,13 +45,19 @@ class PushHub {
   void drain();
 
  private:
-  using Text = std::shared_ptr<const std::string>;
+  struct Encoded {
+    std::string json;
+    bool is_private = false;
+  };
+  using Text = std::shared_ptr<const Encoded>;
+  static Text encoded(const Pushed& message);
   struct Reader {
     Reader(env::Env& env, std::int64_t place, std::string name, rpc::WebSocket connection)
         : number(place), user(std::move(name)), socket(std::move(connection)), changed(env) {}
 
     const std::int64_t number;
-    const std::string user;
+    const std::string user;  // empty: a visitor
+    Identify identify;
     std::set<std::string> topics;
     rpc::WebSocket socket;
     std::deque<Text> queue;
@@ -81,7 +91,6 @@ class PushHub {
   Readers readers_;
   std::map<std::string, Readers, std::less<>> subscribers_;  // by topic
   std::int64_t served_ = 0;                                  // since the process started
-  std::int64_t signed_out_ = 0;                              // the same: calls of dismiss_user()
   const std::string epoch_;                                  // of kHereTopic
   std::int64_t everybody_ = 0;
   std::int64_t counts_ = 0;  // how often `everybody_` has changed

@@ -37,7 +37,7 @@ endfunction()
 drawproof_embed(page_model page_model.js)
 drawproof_embed(page_views views.js views_shop.js views_account.js views_history.js views_staff.js
                 views_operators.js)
-drawproof_embed(site_script site.js site_input.js site_times.js)
+drawproof_embed(site_script site.js site_forms.js site_input.js site_times.js)
 drawproof_embed(check_script check.js)
 drawproof_embed(site_style site.css)
 drawproof_embed(common_passwords ../accounts/common_passwords.txt)

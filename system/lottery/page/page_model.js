@@ -22,6 +22,8 @@
 // ms; finished; status: say `text` about `topic`. After request comes event answered, {"key",
 // "status", "ledger", "waits"}, with status 0 when there is no answer; after line, look and pause
 // comes go_on with the key, or left when the user has had enough. Several orders may be under way.
+// A form of the website is an order too. Its response is event form_answered, {"key", "status",
+// "waits"}. Until there is a definite one, the status is "unreachable".
 //
 // The shop: events visited; shop_answered, cart_answered with "ok" or "". Effects buy: the user may
 // buy now; cart: store what he is about to buy, after `offset` ms. Nobody waits for that. A part of
@@ -177,6 +179,16 @@ var handlers = {
     }
   },
 
+  // The website responds with a 5xx as long as it has no word from the ledger.
+  form_answered: function (page, event, effects) {
+    var answer = JSON.parse(event.text);
+    answer.ledger = !says_nothing(answer.status);
+    if (!answer.ledger && !answer.waits) {
+      say(page.orders[answer.key].operation, answer.key, 'unreachable', effects);
+    }
+    handlers.answered(page, { text: JSON.stringify(answer), random: event.random }, effects);
+  },
+
   go_on: function (page, event, effects) {
     effects.push(effect('request', { text: event.text }));
   },
@@ -218,8 +230,7 @@ var handlers = {
   // A server that is busy or has failed says nothing about tickets and draws.
   viewed: function (page, event, effects) {
     var answer = JSON.parse(event.text);
-    var status = answer.status;
-    if (status === 0 || status === 408 || status === 429 || status >= 500) {
+    if (says_nothing(answer.status)) {
       effects.push(effect('again', { text: answer.name, offset: repeat_after(page.views, event.random) }));
     } else {
       page.views.failures = 0;
@@ -250,6 +261,10 @@ var handlers = {
     }
   }
 };
+
+function says_nothing(status) {
+  return status === 0 || status === 408 || status === 429 || status >= 500;
+}
 
 function say(what, key, status, effects) {
   effects.push(effect('status', { topic: what, epoch: key, text: status }));

@@ -8,12 +8,20 @@
   var desk = part([]);   // of the model: orders, the balance, and what is loading
   var news = null;       // of the model: what is pushed
   var topics = null;     // that `news` has
-  var orders = {};       // by key: {form, operation, api, body, amount}
-  var current = '';      // the key of the order that the model speaks of
   var socket = null;
+  var has_connected = false;
   var asked = 0;         // how often the main part was asked for, or is no longer wanted
   var soon = 0;          // the timer of a refresh
-  var view = null;       // the latest answer for the main part: {mine, fresh, message, place, is_good}
+  var view = null;       // the latest answer for the main part: {mine, fresh, how}
+  var note = null;       // a message of this script, until the next page: {text, place, is_good}
+  var arrived_ms = 0;    // of this page
+  var forms = watch_forms({
+    user: function () { return main.dataset.user; },
+    happens: function (type, text) { happens(desk, type, text); },
+    fetch_page: fetch_page,
+    on_press: function () { ++asked; },  // a page that is on its way would bring the button back
+    on_outcome: show_outcome
+  });
 
   function part(names) {
     return { page: open_page({ topics: names }), wakes: 0 };
@@ -33,7 +41,7 @@
 
   // The page shows other draws than before: the model begins anew with them.
   function follow() {
-    if (!main.dataset.user || main.dataset.topics === topics) {
+    if (main.dataset.topics === topics || (!main.dataset.topics && !news)) {
       return;
     }
     topics = main.dataset.topics;
@@ -41,14 +49,18 @@
       clearTimeout(news.wakes);
       close_page(news.page);
     }
-    news = part(topics.split(' '));
+    news = part(topics.split(' ').filter(Boolean));
     happens(news, socket && socket.readyState === WebSocket.OPEN ? 'connected' : 'started');
   }
 
-  var effects = {
+  var effects = Object.assign({
     connect: function () {
       socket = new WebSocket(location.origin.replace('http', 'ws') + '/v1/live');
-      socket.onopen = function () { happens(news, 'connected'); };
+      socket.onopen = function () {
+        happens(news, 'connected');
+        if (has_connected) { refresh_soon(); }  // the sign-in may have ended
+        has_connected = true;
+      };
       socket.onmessage = function (message) { happens(news, 'message', message.data); };
       socket.onclose = function () { socket = null; happens(news, 'disconnected'); };
     },
@@ -59,27 +71,19 @@
         document.getElementById('here').textContent = effect.text === '0' ? '' :
           effect.text === '1' ? 'You are the only one here.' : effect.text + ' people are here.';
       } else {
-        // A page that connects hears of all its topics at once.
-        soon = soon || setTimeout(function () { soon = 0; refresh(); }, 100);
+        refresh_soon();
       }
     },
     status: function (effect) {
-      var order = orders[effect.epoch];
       if (effect.topic === 'shop') {
         main.classList.toggle('loading', effect.text === 'loading' && main.dataset.path !== location.pathname);
         if (effect.text === 'error') {
           say_stale(true);
         }
-      } else if (order && order.form) {
-        tell(order.form, words[effect.text] || '');
+      } else if (effect.epoch) {
+        document.getElementById('stale').textContent = forms.show_status(effect.epoch, effect.text);
       }
     },
-    keep: function (effect) { store(effect.text, orders[effect.text]); },
-    request: function (effect) { send(effect.text); },
-    line: function () { later(2000, current); },
-    look: function () { later(1000, current); },
-    pause: function (effect) { later(effect.offset, current); },
-    finished: function () {},
     refresh: ask_for_balance,
     balance: function (effect) {
       var shown = document.getElementById('balance');
@@ -89,30 +93,17 @@
     again: function (effect) {
       var wanted = view;
       say_stale(true);
-      setTimeout(function () { if (wanted.mine === asked) { load(wanted.message, wanted.place, wanted.is_good); } }, effect.offset);
+      setTimeout(function () { if (wanted.mine === asked) { load(wanted.how); } }, effect.offset);
     },
     buy: function () {},
     cart: function () {}
-  };
-
-  var words = {
-    pending: 'One moment\u2026',
-    waiting: 'Many want tickets now. You are in line and keep your place.',
-    given_up: 'The bank needs longer. You find the outcome under your name.'
-  };
+  }, forms.effects);
 
   // Not every browser has AbortSignal.timeout.
   function within(ms) {
     var controller = new AbortController();
     setTimeout(function () { controller.abort(); }, ms);
     return controller.signal;
-  }
-
-  function later(ms, key) {
-    setTimeout(function () {
-      current = key;
-      happens(desk, 'go_on', key);
-    }, ms);
   }
 
   function ask_for_balance(effect) {
@@ -133,20 +124,15 @@
     return document.body.dataset.sign + (amount / 100).toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
   }
 
-  function tell(form, text) {
-    form.querySelector('.status').textContent = text;
-  }
-
-  // A line above everything else, until the next page.
-  function announce(text, place, is_good) {
+  // A line above everything else.
+  function announce(message) {
     var line = main.querySelector('.message[role]:first-child') || main.insertBefore(document.createElement('p'), main.firstChild);
-    line.className = is_good ? 'message good' : 'message';
-    line.setAttribute('role', is_good ? 'status' : 'alert');
-    speak(is_good ? text : '');
-    line.textContent = text;
-    if (place) {
+    line.className = message.is_good ? 'message good' : 'message';
+    line.setAttribute('role', message.is_good ? 'status' : 'alert');
+    line.textContent = message.text;
+    if (message.place) {
       var link = line.appendChild(document.createElement('a'));
-      link.href = place;
+      link.href = message.place;
       link.textContent = 'Show it';
     }
   }
@@ -157,196 +143,150 @@
   }
 
   function say_stale(is_stale) {
-    document.getElementById('stale').textContent = is_stale ? 'Our servers are busy. This is what we knew last; we keep asking.' : '';
+    document.getElementById('stale').textContent = is_stale ? 'We cannot reach the lottery. This is what we knew last; we keep asking.' : '';
   }
-
-  // ---- Orders: what the user asked for, under one key until there is an outcome
-
-  function store(key, order) {
-    var kept = { operation: order.operation, api: order.api, body: order.body, amount: order.amount };
-    localStorage.setItem('order:' + main.dataset.user + ':' + key, JSON.stringify(kept));
-  }
-
-  function forget(key) {
-    localStorage.removeItem('order:' + main.dataset.user + ':' + key);
-    delete orders[key];
-  }
-
-  function press(key, order) {
-    if (orders[key]) {
-      return;  // a double click
-    }
-    orders[key] = order;
-    current = key;
-    ++asked;  // a page that is on its way would bring the button back
-    happens(desk, 'pressed', JSON.stringify({
-      operation: order.operation, key: key, patience: 0, amount: order.amount
-    }));
-  }
-
-  function send(key) {
-    var order = orders[key];
-    current = key;
-    fetch(order.api, {
-      method: 'POST', body: order.body, signal: within(8000),
-      headers: {
-        'content-type': 'application/json', 'idempotency-key': key, 'x-page-user': encodeURIComponent(main.dataset.user)
-      }
-    }).then(function (answer) {
-      return answer.json().catch(function () { return {}; }).then(function (body) {
-        return { status: answer.status, ledger: answer.headers.has('x-ledger'),
-          waits: answer.headers.has('x-place'), body: body };
-      });
-    }).catch(function () {
-      return { status: 0, ledger: false, waits: false, body: {} };
-    }).then(function (answer) {
-      // The site itself refuses for good what nobody may ask for; the ledger never hears of that.
-      var refused = !answer.ledger && [400, 401, 403, 404, 405, 413].indexOf(answer.status) >= 0;
-      var open = !refused && (!answer.ledger || answer.status === 202);
-      current = key;
-      happens(desk, 'answered', JSON.stringify({
-        key: key, status: answer.status, ledger: answer.ledger || refused, waits: answer.waits
-      }));
-      if (!open) {
-        end(key, order, answer);
-      }
-    });
-  }
-
-  function end(key, order, answer) {
-    var here = order.form && order.form.isConnected;  // else he has gone elsewhere in the meantime
-    var place = answer.status < 300 && answer.body.purchase ? '/purchases/' + answer.body.purchase : '';
-    forget(key);
-    var why = answer.body.error === 'sold_out' ? document.body.dataset.soldOut : answer.body.detail;
-    if (place && (here || place === location.pathname)) {
-      show_outcome(order, place);
-      go(place);
-    } else if (place) {
-      refresh(outcomes[order.operation], place, true);
-    } else if (here && order.operation === 'hold') {
-      tell(order.form, why || 'That did not work.');
-      order.form.key.value = new_key();
-    } else {
-      if (here) {  // also while the page cannot be loaded again
-        tell(order.form, why || 'That did not work.');
-        order.form.key.value = new_key();
-      }
-      refresh(why);
-    }
-  }
-
-  var outcomes = { hold: 'Your ticket is reserved.', pay: 'Paid. The ticket is yours.', spend: 'Paid. The ticket is yours.',
-    cancel: 'The ticket is given back.' };
-
-  // The answer to an order is the newest that the page knows, and the next page may take a while.
-  function show_outcome(order, place) {
-    var card = place === main.dataset.path && main.querySelector('.purchase');
-    speak(outcomes[order.operation]);
-    if (card) {
-      card.querySelector('h1').textContent = outcomes[order.operation];
-      card.querySelectorAll('form, .say, #pay-at').forEach(function (old) { old.remove(); });
-    } else if (order.form) {
-      tell(order.form, outcomes[order.operation]);
-    }
-  }
-
-  function new_key() {
-    return Array.from(crypto.getRandomValues(new Uint8Array(16)), function (byte) {
-      return ('0' + byte.toString(16)).slice(-2);
-    }).join('');
-  }
-
-  var bodies = {
-    hold: function (form) {
-      return { draw: form.draw.value, sku: form.number.value.replace(/[\s.-]/g, '') || 'lucky', count: 1, seen_available: 0,
-        seen_version: Number(form.version.value) };
-    },
-    pay: function (form) { return { card: form.card.value }; }
-  };
-
-  document.addEventListener('submit', function (event) {
-    var form = event.target;
-    var make = bodies[form.dataset.order];
-    if (!form.dataset.order) {
-      return;
-    }
-    event.preventDefault();
-    press(form.key.value, {
-      form: form, operation: form.dataset.order, api: form.dataset.api,
-      amount: Number(form.dataset.amount), body: make ? JSON.stringify(make(form)) : ''
-    });
-  });
 
   // ---- The main part, which the server renders
 
-  // Asks for the page again. Not while an order is under way: its button must not come back.
-  function refresh(message, place, is_good) {
-    if ('still' in main.dataset) {
-      if (message) { announce(message, place, is_good); }
-    } else if (Object.keys(orders).length === 0) {
-      load(message, place, is_good);
-    }
-  }
-
-  function go(path) {
-    if (path !== location.pathname) {
-      history.pushState(null, '', path);
-    }
-    load();
-  }
-
-  // The model decides whether the answer is shown. One that is no page of ours, but of a proxy, counts as none.
-  function load(message, place, is_good) {
-    var mine = ++asked;
-    var address = location.pathname + ('incomplete' in main.dataset ? location.search : '');
-    happens(desk, 'visited');
-    fetch(address, { headers: { accept: 'text/html' }, signal: within(10000) }).then(function (answer) {
+  // Resolves to {status, location, fresh}. An answer that is not ours, but a proxy's, counts as none.
+  function fetch_page(address, options) {
+    options.headers.accept = 'text/html';
+    options.signal = within(12000);
+    return fetch(address, options).then(function (answer) {
       return answer.text().then(function (text) {
         var fresh = new DOMParser().parseFromString(text, 'text/html');
-        return { status: fresh.querySelector('main[data-user]') ? answer.status : 0, fresh: fresh };
+        var is_page = Boolean(fresh.querySelector('main[data-user]'));
+        var location = answer.headers.get('location');
+        return { status: is_page || location || answer.status >= 400 ? answer.status : 0, location: location,
+          fresh: is_page ? fresh : null, redirected_to: answer.redirected ? answer.url : '' };
       });
-    }).catch(function () { return { status: 0 }; }).then(function (answer) {
-      happens(desk, 'shop_answered', answer.status > 0 && answer.status < 500 ? 'ok' : '');
+    }).catch(function () { return { status: 0 }; });
+  }
+
+  // `form`: null if the user has gone elsewhere in the meantime.
+  function show_outcome(form, answer) {
+    var is_refusal = answer.status >= 400;
+    var next = answer.location ? new URL(answer.location, location.href) : null;
+    var is_here = next && next.origin === location.origin && next.pathname === location.pathname;
+    var text = next ? next.searchParams.get('told') || next.searchParams.get('said') :
+      answer.fresh && (answer.fresh.querySelector('.message, h1') || {}).textContent;
+    var message = { text: text || (is_refusal ? 'That has not worked.' : 'What you sent has arrived.'), is_good: !is_refusal };
+    if ((!form && !is_here) || (!next && !answer.fresh)) {
+      message.place = is_refusal ? '' : answer.location;
+      note = message;
+      announce(note);
+      refresh();
+    } else if (next && next.origin !== location.origin) {
+      history.replaceState(null, '');
+      location.assign(next.href);
+    } else {
+      // The next page takes a moment, and perhaps much longer.
+      if (text && next) {
+        say_in_advance(form, message);
+      }
+      var stays = is_refusal ? !next || is_here : is_here;
+      history[stays ? 'replaceState' : 'pushState'](null, '', next ? next.href : location.href);
+      note = null;
+      var how = { is_new: true, keeps_input: is_refusal };
+      if (next) {
+        load(how);
+      } else {
+        put({ fresh: answer.fresh, how: how });
+      }
+    }
+  }
+
+  function say_in_advance(form, message) {
+    var ticket = message.is_good && main.querySelector('.purchase');
+    speak(message.text);
+    if (ticket) {
+      ticket.querySelector('h1').textContent = message.text;
+      main.querySelectorAll('form, .say, #pay-at, .message').forEach(function (old) { old.remove(); });
+    } else if (form) {
+      form.querySelector('.status').textContent = message.text;
+    }
+  }
+
+  // Not while a form waits for its outcome: its button must not come back.
+  function refresh() {
+    if (view && view.is_awaited) {
+      load(view.how);
+    } else if (!('still' in main.dataset) && !forms.is_waiting()) {
+      load({ keeps_input: true });
+    }
+  }
+
+  // A page that connects hears of all its topics at once.
+  function refresh_soon() {
+    soon = soon || setTimeout(function () { soon = 0; refresh(); }, 100);
+  }
+
+  // `how`: {is_new: it is shown from its top; keeps_input}. The model decides whether the answer is shown.
+  function load(how) {
+    var mine = ++asked;
+    var address = new URL(location.href);
+    if (!how.is_new && main.dataset.about) {
+      address.searchParams.set('about', main.dataset.about);
+    }
+    view = { mine: mine, how: how, is_awaited: Boolean(how.is_new) };
+    happens(desk, 'visited');
+    fetch_page(address.href, { headers: {} }).then(function (answer) {
+      var status = answer.fresh ? answer.status : 0;
+      happens(desk, 'shop_answered', status > 0 && status < 500 ? 'ok' : '');
       if (mine === asked) {
-        view = { mine: mine, fresh: answer.fresh, message: message, place: place, is_good: is_good };
-        happens(desk, 'viewed', JSON.stringify({ name: address, status: answer.status }));
+        view.fresh = answer.fresh;
+        view.redirected_to = answer.redirected_to;
+        happens(desk, 'viewed', JSON.stringify({ name: address.pathname, status: status }));
       }
     });
   }
 
   function put(wanted) {
     var fresh = wanted.fresh;
-    var next = fresh.querySelector('main');
-    var line = main.querySelector('.message[role]:first-child');
-    if (line && !wanted.message && main.dataset.path === location.pathname && !next.querySelector('.message[role]:first-child')) {
-      next.insertBefore(line, next.firstChild);
-    }
-    say_stale(false);
-    next.dataset.path = location.pathname;
+    var old = main;
+    var is_new = wanted.how.is_new || Boolean(wanted.redirected_to);
     var restore_focus = remember_focus(fresh);
-    carry_input_over(main, next);
-    var moved = carry_number_over(main, next);
+    main = fresh.querySelector('main');
+    wanted.is_awaited = false;
+    say_stale(false);
+    if (wanted.redirected_to) {
+      history.replaceState(null, '', wanted.redirected_to);
+    }
+    var moved = wanted.how.keeps_input ? carry_input_over(old, main) : null;
+    arrived_ms = is_new ? Date.now() : arrived_ms;
+    main.classList.toggle('settled', Date.now() - arrived_ms > 1000);  // see site.css
     document.title = fresh.title;
-    main.replaceWith(next);
-    main = next;
+    old.replaceWith(main);
     document.querySelector('nav').replaceWith(fresh.querySelector('nav'));
-    restore_focus();
+    if (socket && old.dataset.user !== main.dataset.user) {
+      socket.close();
+    }
+    note = is_new ? null : words_for_ended(old) || note;
+    if (note) {
+      announce(note);
+    }
+    begin();
+    if (is_new) {
+      scrollTo(0, 0);
+      focus_beginning(main);
+    } else {
+      restore_focus();
+      speak_news(old, main, speak);
+    }
     if (moved) {
       moved.focus();
       tell_of_next_draw(moved);
     }
-    if (wanted.message) {
-      announce(wanted.message, wanted.place, wanted.is_good);
-    }
-    begin();
     document.dispatchEvent(new Event('renewed'));
   }
 
-  addEventListener('popstate', function () { load(); });
+  addEventListener('popstate', function () { load({ is_new: true }); });
   addEventListener('pageshow', function (event) { if (event.persisted) { refresh(); } });
   document.addEventListener('input', function (event) { event.target.classList.add('written'); });
 
   function begin() {
+    main.dataset.path = location.pathname;
+    keep_key(main);
     show_local_times(main);
     count_down(main, refresh);
     follow();
@@ -358,17 +298,10 @@
   }
 
   setInterval(function () { count_down(main, refresh); }, 500);
-
-  // What was under way when the page was closed goes on under its key.
-  function resume() {
-    var mine = 'order:' + main.dataset.user + ':';
-    Object.keys(localStorage).filter(function (name) { return name.indexOf(mine) === 0; })
-      .forEach(function (name) {
-        press(name.slice(mine.length), JSON.parse(localStorage.getItem(name)));
-      });
-  }
-
-  main.dataset.path = location.pathname;
+  arrived_ms = Date.now();
   begin();
-  resume();
+  if (main.querySelector('.message[role=alert]')) {
+    focus_beginning(main);
+  }
+  forms.resume();
 })();

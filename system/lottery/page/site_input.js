@@ -13,20 +13,43 @@ function names_of(elements) {
 // Returns the function that puts the focus back, once the document `fresh` is shown.
 function remember_focus(fresh) {
   var id = document.activeElement && document.activeElement.id;
+  var was_at_beginning = document.activeElement && document.activeElement.matches('main [tabindex="-1"]');
   // A button or link keeps the focus only if the page has the same ones again.
   var stop = names_of(stops()) === names_of(stops(fresh)) ? stops().indexOf(document.activeElement) : -1;
   return function () {
     var same = (id && document.getElementById(id)) || stops()[stop];
-    if (same) { same.focus(); }
+    if (same) { same.focus({ preventScroll: true }); } else if (was_at_beginning) { focus_beginning(document.querySelector('main')); }
   };
 }
 
+// Screen readers and keyboards begin at the page's error, or else at its message or heading.
+function focus_beginning(main) {
+  var first = main.querySelector('.message[role]:first-child') || main.querySelector('h1');
+  if (first) {
+    first.tabIndex = -1;
+    first.focus({ preventScroll: true });
+  }
+}
+
+// Results that `main` has and `old` has not.
+function speak_news(old, main, speak) {
+  var news_in = function (page) {
+    return Array.from(page.querySelectorAll('[data-news]'), function (each) { return each.dataset.news; });
+  };
+  var known = news_in(old);
+  var news = news_in(main).filter(function (text) { return known.indexOf(text) < 0; });
+  if (news.length > 0) {
+    speak(news.join(' '));
+  }
+}
+
+// Returns the field that has got digits which were typed for a draw that has closed, or null.
 function carry_input_over(main, next) {
   main.querySelectorAll('input[type=radio]:checked').forEach(function (radio) {
     var same = next.querySelector('input[type=radio][value="' + CSS.escape(radio.value) + '"]');
     if (same) { same.checked = true; }
   });
-  main.querySelectorAll('input.written').forEach(function (input) {
+  main.querySelectorAll('input.written, select.written').forEach(function (input) {
     var same = input.id && next.querySelector('#' + CSS.escape(input.id));
     if (same) {
       same.value = input.value;
@@ -37,6 +60,7 @@ function carry_input_over(main, next) {
     var same = next.querySelector('#' + CSS.escape(details.id));
     if (same) { same.open = true; }
   });
+  return carry_number_over(main, next);
 }
 
 var homeless_number = '';  // typed for a draw that has closed, while the page offers no other
@@ -48,7 +72,8 @@ function carry_number_over(main, next) {
     homeless_number = typed.value;
   }
   var first = next.querySelector('input.number');
-  if (!next.classList.contains('page-home') || (first && first.value)) {
+  var is_taken = first && first.value && main.querySelector('#' + CSS.escape(first.id) + '.written');
+  if (!next.classList.contains('page-home') || is_taken) {
     homeless_number = '';
   }
   if (!first || !homeless_number) {

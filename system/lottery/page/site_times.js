@@ -23,16 +23,24 @@ function local_time(at, is_dated) {
   return at.toLocaleString([], style);
 }
 
-// Calls `refresh` soon after a time has run out.
+// Counts by the server's clock, because that of the device may be wrong. Calls `refresh` soon after a time has run out.
 function count_down(main, refresh) {
+  main.dataset.behind = main.dataset.behind || Number(main.dataset.now) - Date.now();
+  var now_ms = Date.now() + Number(main.dataset.behind);
   main.querySelectorAll('[data-until]').forEach(function (place) {
-    var left = Math.max(0, Math.ceil((Number(place.dataset.until) - Date.now()) / 1000));
-    var text = left >= 3600 ? Math.floor(left / 3600) + ' h ' + Math.floor(left / 60) % 60 + ' min left'
-      : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' min left';
-    if (left === 0 && place.textContent !== text && place.textContent) {
+    var left = Math.max(0, Math.ceil((Number(place.dataset.until) - now_ms) / 1000));
+    if (left === 0 && !('ended' in place.dataset)) {
+      place.dataset.ended = '';
       place.closest('.card').querySelectorAll('button').forEach(function (button) { button.disabled = true; });
       setTimeout(refresh, 1500);
     }
-    place.textContent = text;
+    place.textContent = left >= 3600 ? Math.floor(left / 3600) + ' h ' + Math.floor(left / 60) % 60 + ' min left'
+      : Math.floor(left / 60) + ':' + ('0' + left % 60).slice(-2) + ' min left';
   });
+}
+
+// The message for the page that follows one whose time has run out, or null.
+function words_for_ended(main) {
+  var place = main.querySelector('[data-ended][data-then]');
+  return place && { text: place.dataset.then, is_good: false };
 }

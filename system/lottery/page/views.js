@@ -5,10 +5,12 @@
 //   render(view)   view: {"page", "user", "token", "message", ...}, as JSON. Returns a whole page.
 //
 // Every text from outside passes through escaped(). Amounts are in minor units, times in
-// microseconds of Unix time. `key` is the idempotency key of the form that it stands in.
+// microseconds of Unix time. Idempotency keys begin with `view.key`, which is new for each page
+// (web/form_keys.cc). `view.sent` is the form to which the page is the response, if any.
 'use strict';
 
-// By name: {title, html: function (view), still}. A page that is `still` never loads itself again.
+// By name: {title, html: function (view), still, about}. A page that is `still` never loads itself again. When
+// another one does, it asks about the purchases that `about(view)` names, if it has that.
 var views = {};
 var SIGNS = { eur: '\u20ac', gbp: '\u00a3', usd: '$' };
 var sign = '';     // in front of amounts
@@ -72,21 +74,43 @@ function time(us, is_dated) {
     two(Math.floor(s / 3600) % 24) + ':' + two(Math.floor(s / 60) % 60) + (s % 60 ? ':' + two(s % 60) : '') + ' UTC</time>';
 }
 
-function time_left(us) {
-  return '<span class="left" data-until="' + Math.floor(us / 1000) + '"></span>';
+// `then`: what the next page says once the time has run out; may be missing.
+function time_left(us, then) {
+  return '<span class="left" data-until="' + Math.floor(us / 1000) + (then ? '" data-then="' + then : '') + '"></span>';
+}
+
+// The script has screen readers say it when it appears.
+function news(text) {
+  return ' data-news="' + escaped(text) + '"';
 }
 
 function hidden(name, value) {
   return '<input type="hidden" name="' + name + '" value="' + escaped(value) + '">';
 }
 
-// A form whose request may be repeated: `order` tells the script in the browser what it asks for.
-function form(view, action, key, inside, order) {
-  return '<form method="post" action="' + escaped(action) + '"' +
-    (order ? ' data-order="' + order.operation + '" data-api="' + escaped(order.api) +
-      '" data-amount="' + (order.amount || 0) + '"' : '') + '>' +
-    hidden('token', view.token) + (key ? hidden('key', key) : '') + inside +
+function as_typed(inside, typed) {
+  return inside.replace(/<input id="[^"]*" name="(\w+)"[^>]*/g, function (tag, name) {
+    return name in typed ? tag.replace(/ value="[^"]*"/, '') + ' value="' + escaped(typed[name]) + '"' : tag;
+  }).replace(/<input type="checkbox" name="(\w+)"/g, function (tag, name) {
+    return name in typed ? tag + ' checked' : tag;
+  }).replace(/<select id="[^"]*" name="(\w+)">.*?<\/select>/g, function (select, name) {
+    var option = 'value="' + escaped(typed[name]) + '"';
+    return select.split(option).join(option + ' selected');
+  });
+}
+
+// A form that was refused has what was typed. `options`, all optional: {amount: what it takes from the
+// balance; is_other: the refused form has the same action, but is another one}.
+function form(view, action, key, inside, options) {
+  var is_refused = view.sent && view.sent.action === action && !(options && options.is_other);
+  return '<form method="post" action="' + escaped(action) + '"' + (options && options.amount ? ' data-amount="' + options.amount + '"' : '') + '>' +
+    hidden('token', view.token) + (key ? hidden('key', key) : '') + (is_refused ? as_typed(inside, view.sent.fields) : inside) +
     '<p class="status" role="status"></p></form>';
+}
+
+// All fields of the form that was sent, but its secrets.
+function sent_again(view) {
+  return Object.keys(view.sent.fields).map(function (name) { return hidden(escaped(name), view.sent.fields[name]); }).join('');
 }
 
 function field(id, name, label, more) {
@@ -159,25 +183,53 @@ function footer(view) {
       'A demonstration with a bank of its own: no real money moves. ') + '<span id="here"></span></p></footer>';
 }
 
+// The page's message, as it is true now of the purchases or the payout that it is about: [text, whether it is good].
+function message_of(view) {
+  var all = view.subjects || [];
+  var are = function (states) { return all.every(function (it) { return states.indexOf(it.state) >= 0; }); };
+  if (!view.message || !all.length || all.indexOf(null) >= 0) {
+    return [view.message, view.is_good];
+  }
+  if (all[0].payout) {
+    var payout = 'payout ' + all[0].payout + ' of ' + money(all[0].amount);
+    return are(['RETURNED']) ? ['The ' + payout + ' did not go through. The money is back in your balance.', false] :
+      [view.message + ' The ' + payout + (are(['PAID']) ? ' is made.' : ' is on its way.'), true];
+  }
+  if (!view.is_good && !are(['CONFIRMED', 'CHARGING'])) {
+    return [view.message, false];
+  }
+  return view.page === 'purchase' ? [''] :  // its heading says it
+    are(['CONFIRMED']) ? ['All tickets are paid. Good luck!', true] :
+    are(['CONFIRMED', 'CHARGING']) ? ['Your payments are under way.', true] : ['Not all of these tickets were paid.', false];
+}
+
 function render(text) {
   var view = JSON.parse(text);
   var page = views[view.page];
   every_us = view.every_us;
   now_us = view.now_us;
   sign = SIGNS[view.currency] || escaped(view.currency.toUpperCase()) + '\u00a0';
+  var message = message_of(view);
   return head((view.title || page.title ? (view.title || page.title) + ' \u2013 ' : '') + 'Six digits lottery', view.style) +
     (view.reload_s ? '<noscript><meta http-equiv="refresh" content="' + view.reload_s + '"></noscript>' : '') +
     view.scripts.map(function (path) { return '<script defer src="' + path + '"></script>'; }).join('') +
-    '</head><body data-sign="' + sign + '" data-sold-out="' + escaped(view.sold_out) + '"><header class="top"><a class="brand" href="/">' + BRAND + '</a>' +
+    '</head><body data-sign="' + sign + '"><header class="top"><a class="brand" href="/">' + BRAND + '</a>' +
     navigation(view) + '<p id="spoken" class="unseen" role="status"></p><p id="stale" role="status"></p></header>' +
     '<main class="page-' + view.page + '" data-user="' + escaped(view.user || '') + '" data-topics="' +
-    escaped((view.topics || []).join(' ')) + '" data-reload="' + (view.reload_s || 0) + '"' +
+    escaped((view.topics || []).join(' ')) + '" data-reload="' + (view.reload_s || 0) + '" data-key="' + escaped(view.key) +
+    '" data-now="' + Math.floor(now_us / 1000) + '"' + (page.about ? ' data-about="' + escaped(page.about(view).join(' ')) + '"' : '') +
     (page.still && !view.is_incomplete ? ' data-still' : '') + (view.is_incomplete ? ' data-incomplete' : '') + '>' +
-    (view.message ? '<p class="message' + (view.is_good ? ' good" role="status">' : '" role="alert">') + escaped(view.message) + '</p>' : '') +
+    (message[0] ? '<p class="message' + (message[1] ? ' good" role="status">' : '" role="alert">') + escaped(message[0]) + '</p>' : '') +
     page.html(view) + '</main>' + footer(view) + '</body></html>';
 }
 
-views.problem = { html: function (view) {
+// Only browsers without scripts show it. The script sends the form again by itself.
+views.again = { title: 'No answer yet', still: true, html: function (view) {
+  return card('This may have worked, or not', '<p>Please send it again until you get an answer. It counts only once, so nothing is charged or paid twice.</p>' +
+    form(view, view.sent.action, '', sent_again(view) + '<button class="main">Send it again</button>'), 1);
+} };
+
+views.problem = { still: true, html: function (view) {
   return card(escaped(view.title), (view.is_incomplete ? '<p>Your tickets and your money are safe. This page loads itself again.</p>' : '') +
     '<p><a href="/">To the draws</a></p>', 1);
 } };

@@ -5,9 +5,8 @@ var NO_LIMIT = 1e15;
 var PERIODS = { 1: 'a day', 7: '7 days', 30: '30 days' };
 var NEW_PASSWORD = 'type="password" required minlength="8" autocomplete="new-password"';
 
-function name_field(id, view, form_name) {
-  return field(id, 'name', 'Name', 'required maxlength="60" autocapitalize="none" autocomplete="username"' +
-    (view.tried === form_name ? ' value="' + escaped(view.name) + '"' : ''));
+function name_field(id) {
+  return field(id, 'name', 'Name', 'required maxlength="60" autocapitalize="none" autocomplete="username"');
 }
 
 function password_field(id, label) {
@@ -19,11 +18,11 @@ function code_field(id, label) {
 }
 
 views.sign_in = { title: 'Sign in', still: true, html: function (view) {
-  var numbers = hidden('numbers', view.numbers);
+  var numbers = hidden('numbers', view.numbers) + hidden('next', view.next);
   return (/^\d{6}$/.test(view.numbers) ? '<p class="message good">Sign in or create an account to play ' + digits(view.numbers) + '</p>' : '') +
-    '<div class="stage">' + card('Sign in', form(view, '/sign-in', '', numbers + name_field('in-name', view, 'sign-in') + password_field('in-password', 'Password') +
+    '<div class="stage">' + card('Sign in', form(view, '/sign-in', '', numbers + name_field('in-name') + password_field('in-password', 'Password') +
       code_field('in-code', 'Code of your app, if you use one') + '<button class="main">Sign in</button>') + '<p><a href="/recover">I have forgotten my password</a></p>', 1) +
-    card('New here?', form(view, '/sign-up', '', numbers + name_field('up-name', view, 'sign-up') + '<p class="hint">3 to 24 letters, digits, hyphens and underscores.</p>' +
+    card('New here?', form(view, '/sign-up', '', numbers + name_field('up-name') + '<p class="hint">3 to 24 letters, digits, hyphens and underscores.</p>' +
       field('up-password', 'password', 'Password', NEW_PASSWORD) + '<p class="hint">At least 8 characters. Three or four words make a good one.</p>' +
       '<p>With an account you say that you are at least ' + view.shop.least_age + ', and accept <a href="/rules">the rules</a>.</p><button>Create an account</button>')) + '</div>';
 } };
@@ -31,7 +30,7 @@ views.sign_in = { title: 'Sign in', still: true, html: function (view) {
 views.recover = { title: 'A new password', still: true, html: function (view) {
   return card('A new password', '<p>You need one of the recovery codes that you got with your account, or have made under Security. It also turns your second factor off. ' +
     'If you have none, <a href="/rules">ask our staff</a> for one: they check who you are.</p>' +
-    form(view, '/recover', '', name_field('name', view, 'recover') + field('code', 'code', 'Recovery code', 'required autocomplete="off"') +
+    form(view, '/recover', '', name_field('name') + field('code', 'code', 'Recovery code', 'required autocomplete="off"') +
       field('new-password', 'new_password', 'New password', NEW_PASSWORD) + '<button class="main">Set the password</button>'), 1);
 } };
 
@@ -49,7 +48,7 @@ views.security = { title: 'Security', still: true, html: function (view) {
   return tabs('/security', view) +
     card('Security', '<p>You have ' + counted(guard.codes_left, 'recovery code') + '. Without one, only our staff can help you when you forget your password. ' +
       'Changing the password here, or turning a second factor on, makes them void, so make new ones then.</p>' +
-      form(view, '/security/codes', '', proof('codes') + '<button>Make new recovery codes</button>'), 1) +
+      form(view, '/security/codes', view.key, proof('codes') + '<button>Make new recovery codes</button>'), 1) +
     card('Password', form(view, '/security/password', '', proof('change') + field('new-password', 'new_password', 'New password', NEW_PASSWORD) + '<button>Change the password</button>')) +
     card('Second factor', guard.has_factor ? '<p>It is on.</p>' + form(view, '/security/no-factor', '', proof('off') + '<button>Turn it off</button>') :
       '<p>Add this key to an authenticator app, or <a href="otpauth://totp/Six%20digits:' + escaped(view.user) + '?secret=' + guard.secret +
@@ -107,24 +106,21 @@ views.limits = { title: 'Limits', still: true, html: function (view) {
       '<label class="radio"><input type="checkbox" name="sure" required> I know that nobody can end it early.</label><button>Begin the break</button>'));
 } };
 
-function payout_form(view, amount, account) {
-  return form(view, '/payouts', view.key,
-    field('amount', 'amount', 'Pay out', 'inputmode="decimal" required title="An amount such as 20 or 20.50" value="' + escaped(amount) + '"') +
-    field('iban', 'account', view.provider ? 'Your account at our payment provider' : 'Account at the test bank', 'required maxlength="40" value="' + escaped(account) + '"' +
-      (view.provider ? ' placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : '')) +
-    field('payout-password', 'password', 'Your password, if the account is new to us', 'type="password" autocomplete="current-password"') +
-    code_field('payout-code', 'With it the code of your app, if you use one') + '<button>Pay out</button>');
-}
-
-// The form again, with what was typed.
 views.payout = { title: 'Pay out', still: true, html: function (view) {
-  return card('Pay out', payout_form(view, view.amount, view.account) + '<p><a href="/account">Back to my account</a></p>', 1);
+  var has_nothing = view.balance <= 0 && !view.sent;
+  return card('Pay out', (view.balance === undefined ? '' : '<p>Your balance is ' + money(view.balance) + '.</p>') + (has_nothing ? '' : form(view, '/payouts', view.key,
+    field('amount', 'amount', 'Amount, in ' + sign, 'inputmode="decimal" required title="An amount such as 20 or 20.50" value="' + plain_money(view.balance || 0) + '"') +
+    field('iban', 'account', view.provider ? 'Your account at our payment provider' : 'Account at the test bank', 'required maxlength="40" ' +
+      (view.provider ? 'placeholder="acct_\u2026" pattern="acct_.+" title="It begins with acct_"' : 'value="my account"')) +
+    field('payout-password', 'password', 'Your password, if the account is new to us', 'type="password" autocomplete="current-password"') +
+    code_field('payout-code', 'With it the code of your app, if you use one') + '<button class="main">Pay out</button>')) +
+    '<p class="links"><a href="/account">Back to my account</a></p>', 1);
 } };
 
 views.account = { title: 'My account', html: function (view) {
   return tabs('/account', view) + (view.conduct ? hindrances(view.conduct) : '') + card('My account', '<p class="balance">' + money(view.balance) + '</p>' +
     (view.leaving ? '<p class="hint">' + money(view.leaving) + ' are on their way to your bank.</p>' : '') +
-    (view.balance > 0 ? payout_form(view, plain_money(view.balance), view.provider ? '' : 'my account') :
+    (view.balance > 0 ? '<p><a class="button" href="/payouts">Pay out</a></p>' :
       view.balance < 0 ? '<p class="hint">What you win next makes up for this first.</p>' :
       '<p class="hint">What you win appears here. You can buy tickets from it, or have it paid out.</p>'), 1) + under_way_card(view) +
     card('My tickets and payments', view.history.rows.length ? history_list(view, view.history, '/purchases/', '/history/') + '<p><a href="/several">Play the same again</a></p>' :

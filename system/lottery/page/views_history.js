@@ -1,41 +1,55 @@
 // The tickets and payments of a user, for the user and for staff.
 
-function amount_of(amount) {
-  return ' <span class="amount' + (amount > 0 ? ' plus' : '') + '">' + (amount > 0 ? '+' : '') + money(amount) + '</span>';
+// The amounts at the right add up to the balance. Payments by card stand in the text.
+function amount_of(row) {
+  var amount = row.to_balance;
+  return amount ? ' <span class="amount' + (amount > 0 ? ' plus' : '') + '">' + (amount > 0 ? '+' : '') + money(amount) + '</span>' : '';
+}
+
+function link_to_ticket(view, it) {
+  return '<a href="' + view.ticket_path + escaped(it.purchase) + '">' + ticket_digits(view, it) + '</a>';
+}
+
+function payout_name(view, it, row) {
+  var id = view.page === 'staff' ? '<a href="' + view.ticket_path + escaped(it.payout) + '">' + escaped(it.payout) + '</a>' : escaped(it.payout);
+  return '<span>Payout ' + id + ' of ' + money(it.amount) + ' to ' + escaped(row.account || 'your bank');
 }
 
 // By the kind of a HistoryRow. `it`: its payload. `all`: the rows of the page.
 var events = {
-  confirmed: function (it, view) {
+  confirmed: function (it, view, row) {
     var prize = it.tiers ? prize_of(view, it) : 0;
-    return 'Bought <a href="' + view.ticket_path + escaped(it.purchase) + '">' + ticket_digits(view, it) + '</a>' +
-      (!it.drawn ? '' : ' <span class="outcome' + (prize ? ' plus">won ' + money(prize) : it.tiers ? '">no prize' : '">not drawn yet') + '</span>') + amount_of(-it.price);
+    return 'Bought ' + link_to_ticket(view, it) + (row.to_card ? ' <span class="outcome">for ' + money(-row.to_card) + ' by card</span>' : '') +
+      (!it.drawn ? '' : ' <span class="outcome' + (prize ? ' plus">won ' + money(prize) + ' ' : it.tiers ? '">no prize' : '">not drawn yet') + '</span>');
   },
   won: function (it, view, row, all) {
     var bought = all.filter(function (other) {
       return other.kind === 'confirmed' && other.what.draw === it.draw && other.what.tickets.indexOf(it.ticket) >= 0;
     })[0];
-    return '<strong>Won</strong> with ' + (bought ? ticket_digits(view, bought.what) : row.number ? digits(row.number) : 'ticket ' + it.ticket) + amount_of(it.amount);
+    return '<strong>Won</strong> with ' + (bought ? ticket_digits(view, bought.what) : row.number ? digits(row.number) : 'ticket ' + it.ticket);
   },
-  refunded: function (it) { return 'Refunded' + amount_of(it.price); },
-  credited: function (it) { return 'Refunded to your balance instead of a card' + amount_of(it.price); },
-  disputed: function () { return 'You have disputed a payment'; },
-  failed: function () { return 'Not paid'; },
-  paid_out: function (it, view, row) { return 'Paid out to ' + escaped(row.account || 'your bank') + amount_of(-it.amount); },
+  refunded: function (it, view, row) { return 'Refunded ' + money(row.to_card) + ' to your card for ' + link_to_ticket(view, it); },
+  credited: function (it, view) { return 'Refunded to your balance for ' + link_to_ticket(view, it); },
+  disputed: function (it, view) { return 'You have disputed the payment for ' + link_to_ticket(view, it); },
+  taken_back: function (it, view) { return 'Taken back after your dispute about ' + link_to_ticket(view, it); },
+  failed: function (it, view) { return 'Not paid: ' + link_to_ticket(view, it); },
+  paying: function (it, view, row) { return payout_name(view, it, row) + ' is under way</span>'; },
+  paid_out: function (it, view, row) { return payout_name(view, it, row) + '</span>'; },
   returned: function (it, view, row) {
-    var to = row.account ? ' to ' + escaped(row.account) : '';
-    return (row.was_unfunded ? 'We could not send a payout' + to + '. The fault is ours, and our staff know of it. Please ask for it again later' :
-      'A payout' + to + ' did not go through, and is back in your balance') + amount_of(it.amount);
+    return payout_name(view, it, row) + (row.was_unfunded ? ' could not be sent. The fault is ours, and our staff know of it. Please ask for it again later.' :
+      ' did not go through.') + ' The money is in your balance.</span>';
   },
   adjusted: function (it) {
-    return (it.kind === 'payout' ? 'Earlier payout, booked again after a failure of ours' : 'We have corrected your balance') + amount_of(it.amount);
+    return it.kind === 'payout' ? 'Earlier payout, booked again after a failure of ours' : 'We have corrected your balance';
   },
-  charged_too_often: function (it) { return 'The bank had charged too much' + amount_of(it.amount || 0); }
+  charged_too_often: function (it, view) { return 'The bank had charged too much for ' + link_to_ticket(view, it); }
 };
 
 // Of a HistoryView, the latest first, each with its payload as `what`.
 function events_of(history) {
-  return (history ? history.rows : []).filter(function (row) { return events[row.kind]; }).map(function (row) {
+  return (history ? history.rows.concat(history.others || []) : []).filter(function (row) {
+    return events[row.kind] && (row.kind !== 'refunded' || row.to_card);  // a refund may have moved nothing in the end
+  }).map(function (row) {
     row.what = row.ticket || JSON.parse(row.payload);
     return row;
   }).reverse();
@@ -49,7 +63,7 @@ function history_list(view, history, ticket_path, earlier_path) {
   all.forEach(function (row) {
     var group = row.what.draw || '';
     var at_us = row.kind === 'adjusted' ? row.what.at_us : row.at_us;
-    groups[group] = (groups[group] || '') + '<li class="' + row.kind + '">' + events[row.kind](row.what, view, row, all) +
+    groups[group] = (groups[group] || '') + '<li class="' + row.kind + '">' + events[row.kind](row.what, view, row, all) + amount_of(row) +
       (at_us ? ' <span class="when">' + time(at_us, true) + '</span>' : '') + '</li>';
   });
   return [''].concat(Object.keys(groups).filter(Boolean).sort().reverse()).map(function (draw) {

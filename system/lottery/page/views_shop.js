@@ -55,8 +55,8 @@ function sale(view, draw, first) {
     return !first ? '' : '<section class="card sale"><h2>' + name + '</h2><form action="/sign-in">' + number +
       '<button class="main">Play for ' + money(draw.price) + '</button></form><p class="hint">You sign in next, and pay after that.</p></section>';
   }
-  var order = form(view, '/buy', draw.key, hidden('draw', draw.draw) + hidden('version', draw.version) + number +
-    '<button class="main">Reserve for ' + money(draw.price) + '</button>', { operation: 'hold', api: '/v1/holds' });
+  var order = form(view, '/buy', view.key + '-' + draw.draw + '-', hidden('draw', draw.draw) + hidden('version', draw.version) + number +
+    '<button class="main">Reserve for ' + money(draw.price) + '</button>');
   return first ? '<section class="card sale"><h2>' + name + '</h2>' + order + '<p><a href="/several">Several tickets, or your usual numbers</a></p></section>' :
     '<details class="card sale" id="sale-' + draw.draw + '"><summary>' + name + '</summary>' + order + '</details>';
 }
@@ -66,8 +66,13 @@ function stopped_card(view) {
     view.draws.map(function (draw) { return '<p>' + link_to_draw(draw.draw) + '</p>'; }).join(''));
 }
 
+function news_of_numbers(numbers) {
+  return news('The number that was drawn is ' + numbers.join(' ') + '.');
+}
+
 function result_line(result) {
-  return '<li>' + link_to_draw(result.draw) + ' ' + (result.numbers && result.numbers.length ? digits(result.numbers.join('')) :
+  var is_drawn = result.numbers && result.numbers.length;
+  return '<li' + (is_drawn ? news_of_numbers(result.numbers) : '') + '>' + link_to_draw(result.draw) + ' ' + (is_drawn ? digits(result.numbers.join('')) :
     '<span class="wait">' + (result.state === 'OPEN' ? 'is on sale' : 'numbers follow soon') + '</span>') + '</li>';
 }
 
@@ -119,7 +124,7 @@ views.rules = { title: 'Rules', still: true, html: function (view) {
     card('Who runs this lottery', line(shop.run_by) + line(shop.address) + line(shop.contact) + line(shop.licence) || '<p>The operator has not said who he is.</p>');
 } };
 
-views.several = { title: 'Several tickets', still: true, html: function (view) {
+views.several = { title: 'Several tickets', html: function (view) {
   var bought = events_of(view.history).filter(function (event) { return event.kind === 'confirmed'; }).map(function (event) { return event.what; });
   var times = {};
   bought.forEach(function (it) { times['n' + it.sku] = (times['n' + it.sku] || 0) + 1; });
@@ -132,10 +137,11 @@ views.several = { title: 'Several tickets', still: true, html: function (view) {
   };
   var draw = view.draws[view.draws.length > 1 && view.draws[0].closes_at_us - now_us < 60e6 ? 1 : 0];
   return card('Several tickets', !draw ? '<p>No draw can be shown just now. <a href="/">To the draws</a></p>' :
-    '<p>' + draw_name(draw.draw) + '. Up to ten tickets, for ' + money(draw.price) + ' each.</p>' + offer('The same again', last) + offer('Your favourite numbers', usual) +
-    form(view, '/several', view.key, hidden('draw', draw.draw) + hidden('version', draw.version) +
+    '<p>' + draw_name(draw.draw) + ' ' + time_left(draw.closes_at_us, 'The sale for that draw has ended. Your numbers are now for the next one.') +
+    '. Up to ten tickets, for ' + money(draw.price) + ' each.</p>' + offer('The same again', last) + offer('Your favourite numbers', usual) +
+    form(view, '/several', view.key + '-' + draw.draw, hidden('draw', draw.draw) + hidden('version', draw.version) +
       field('numbers', 'numbers', 'Your numbers, with spaces between them', 'autocomplete="off" placeholder="123456 004711" value="' + escaped(view.numbers) + '"') +
-      field('lucky', 'lucky', 'More tickets whose numbers we choose', 'type="number" min="0" max="10" value="0"') + '<button class="main">Reserve them</button>'), 1);
+      field('lucky', 'lucky', 'More tickets whose numbers we choose', 'type="number" min="0" max="10" value="' + escaped(view.lucky || 0) + '"') + '<button class="main">Reserve them</button>'), 1);
 } };
 
 function test_cards() {
@@ -144,27 +150,44 @@ function test_cards() {
     '<label class="radio"><input type="radio" name="card" value="tok_declined"> one that is declined</label></fieldset>';
 }
 
-views.basket = { title: 'Not paid yet', html: function (view) {
-  var held = view.under_way.purchases.filter(function (it) { return it.state === 'HELD'; }).slice(0, 10);
+function held_in(view) {
+  return view.under_way.purchases.filter(function (it) { return it.state === 'HELD'; }).slice(0, 10);
+}
+
+// Those that the basket had, and whose time has run out.
+function lapsed_card(view) {
+  var lapsed = (view.subjects || []).filter(function (it) { return it && it.state === 'EXPIRED'; });
+  var numbers = lapsed.map(function (it) { return it.sku; });
+  var why = lapsed.length && closing_of(lapsed[0].draw) <= now_us ? 'The sale for their draw has ended.' : 'Their reservation has ended.';
+  return !lapsed.length ? '' : card('No longer reserved', '<p' + news(why) + '>' + why + ' Nothing was charged for them.</p>' +
+    numbers.map(function (number) { return '<p>' + digits(number) + '</p>'; }).join('') + '<p><a class="button" href="/several?numbers=' +
+    escaped(numbers.join('+')) + '">Reserve these numbers again</a></p>');
+}
+
+views.basket = { title: 'Not paid yet', about: function (view) {
+  var held = held_in(view);
+  return held.concat((view.subjects || []).filter(function (it) { return it && it.state !== 'HELD'; })).map(function (it) { return it.purchase; });
+}, html: function (view) {
+  var held = held_in(view);
   var sum = held.reduce(function (all, it) { return all + it.price; }, 0);
   var which = hidden('purchases', held.map(function (it) { return it.purchase; }).join(' '));
   var what = money(sum) + ' for ' + counted(held.length, 'ticket');
   return card('Not paid yet', (view.under_way.purchases.length ? under_way_list(view) : '<p>Nothing waits to be paid.</p>') + (!held.length ? '' :
-    (view.balance >= sum ? form(view, '/basket', view.key + 'b', which + hidden('card', 'balance') + '<button class="main">Pay ' + what + ' from your balance</button>') : '') +
+    '<p class="say">' + time_left(Math.min.apply(null, held.map(pay_before))) + '</p>' + (view.balance >= sum ? form(view, '/basket', view.key + 'b', which + hidden('card', 'balance') + '<button class="main">Pay ' + what + ' from your balance</button>') : '') +
     (view.provider ? '<p>To pay by card, choose a ticket. Each one is a payment of its own.</p>' :
       form(view, '/basket', view.key, which + test_cards() + '<button class="main">Pay ' + what + '</button>'))) +
-    '<p class="links"><a href="/">Another ticket</a> <a href="/account">My tickets</a></p>', 1);
+    '<p class="links"><a href="/">Another ticket</a> <a href="/account">My tickets</a></p>', 1) + lapsed_card(view);
 } };
 
-// With a provider it is a plain form, whose answer leads to the provider's page.
+// With a provider its answer leads to the provider's page.
 function pay_form(view, path) {
   var button = '<button class="main">Pay ' + money(view.purchase.price) + '</button>';
   if (view.provider) {
-    return form(view, path, view.keys[1], hidden('card', 'provider') + button +
+    return form(view, path, view.key + 'p', hidden('card', 'provider') + button +
       '<p class="hint">You enter your card at ' + escaped(view.provider.pages.replace(/^.*\/\//, '')) +
       ', and then come back here. We never see its number.</p>');
   }
-  return form(view, path, view.keys[1], test_cards() + button, { operation: 'pay', api: '/v1' + path });
+  return form(view, path, view.key + 'p', test_cards() + button);
 }
 
 // Of a purchase whose numbers are drawn.
@@ -194,10 +217,14 @@ var waits_for_buyer = { title: 'Waiting for your payment', text: function () {
     'says so in a moment. You cannot pay twice.';
 } };
 
+var waits_for_provider = { title: 'Waiting for our payment provider', text: function () {
+  return 'Unless you have entered your card there already, you have yet to pay. The button for that appears here as soon as its page is ready.';
+} };
+
 var states = {
   HELD: { title: 'Reserved for you', text: function (purchase) {
     var until = pay_before(purchase);
-    return 'The ticket is yours if you pay before ' + time(until) + ' ' + time_left(until) + '.';
+    return (purchase.attempt > 0 ? 'Your last payment did not go through, and nothing was charged. ' : '') + 'The ticket is yours if you pay before ' + time(until) + ' ' + time_left(until) + '.';
   } },
   CHARGING: { title: 'Your payment is under way', text: function () {
     return 'The bank has not answered yet. You need not do anything, and you will not pay twice.';
@@ -220,19 +247,21 @@ var states = {
 views.purchase = { title: 'My ticket', html: function (view) {
   var purchase = view.purchase;
   var path = '/purchases/' + purchase.purchase;
-  var say = purchase.tiers ? outcome_of(view, purchase) : view.pay_at ? waits_for_buyer : states[purchase.state] || states.EXPIRED;
-  var give_back = form(view, path + '/cancel', view.keys[2], '<button class="quiet">Give it back</button>',
-    { operation: 'cancel', api: '/v1' + path + '/cancel' });
-  return '<section class="card purchase" data-state="' + purchase.state + '"><h1>' + say.title + '</h1>' +
+  var is_at_provider = view.provider && purchase.state === 'CHARGING';
+  var say = purchase.tiers ? outcome_of(view, purchase) : view.pay_at ? waits_for_buyer : is_at_provider ? waits_for_provider :
+    states[purchase.state] || states.EXPIRED;
+  var give_back = form(view, path + '/cancel', view.key + 'c', '<button class="quiet">Give it back</button>');
+  return (view.is_stopped ? '<p class="message">Sales are stopped, so this ticket cannot be paid just now.</p>' : '') +
+    '<section class="card purchase" data-state="' + purchase.state + '"><h1' + news(say.title) + '>' + say.title + '</h1>' +
     '<div class="stub"><p class="ticket">' + ticket_digits(view, purchase) + '</p><p>' + counted(purchase.count, 'ticket') + ' for ' +
     link_to_draw(purchase.draw) + ', ' + money(purchase.price) + '</p><p class="hint">Purchase ' + escaped(purchase.purchase) + '</p></div>' +
     '<p class="say">' + say.text(purchase) + '</p>' +
     (purchase.state !== 'HELD' ? '' :
-      (view.balance >= purchase.price ? form(view, path + '/spend', view.keys[0],
+      (view.balance >= purchase.price ? form(view, path + '/spend', view.key + 's',
         '<button class="main">Pay from your balance of ' + money(view.balance) + '</button>',
-        { operation: 'spend', api: '/v1' + path + '/spend', amount: purchase.price }) : '') +
+        { amount: purchase.price }) : '') +
       pay_form(view, path + '/pay') + give_back) +
-    (view.pay_at ? '<p><a class="button main" id="pay-at" href="' + escaped(view.pay_at) + '">Go on to pay</a></p>' + give_back : '') +
+    (view.pay_at ? '<p><a class="button main" id="pay-at" href="' + escaped(view.pay_at) + '">Go on to pay</a></p>' : '') + (is_at_provider ? give_back : '') +
     '<p class="links"><a href="/">Another ticket</a> <a href="/?number=' + escaped(purchase.sku) + '">This number again</a> <a href="/account">My tickets</a></p></section>';
 } };
 
@@ -244,7 +273,7 @@ views.draw = { title: 'A draw', html: function (view) {
   var draw = view.draw;
   var result = view.result;
   var drawn = result.numbers && result.numbers.length > 0;
-  return card(draw_name(draw.draw), (drawn ? '<p class="ticket" id="drawn">' + digits(result.numbers.join('')) + '</p>' : '') +
+  return card(draw_name(draw.draw), (drawn ? '<p class="ticket" id="drawn"' + news_of_numbers(result.numbers) + '>' + digits(result.numbers.join('')) + '</p>' : '') +
     '<p>' + (draw.state === 'OPEN' ? 'On sale until ' : 'The sale ended at ') + time(draw.closes_at_us) + '. ' +
     (drawn ? '' : 'The numbers are drawn at ' + time(draw.numbers_at_us) + '.') + '</p>' +
     (drawn ? table(['Right', 'Prize', 'Winners'], view.tiers.map(function (tier, i) {
@@ -261,7 +290,7 @@ views.draw = { title: 'A draw', html: function (view) {
         'It does not check the list of tickets or the beacon. <a href="/v1/results/' + escaped(draw.draw) + '">The record as JSON</a></p>' : ''));
 } };
 
-views.waiting = { title: 'In line', still: true, html: function () {
-  return card('You are in line', '<p>Many want tickets now. Keep this page open: you keep your place, and go on by yourself.</p>' +
-    '<div class="bar" aria-hidden="true"></div>', 1);
+views.waiting = { title: 'In line', still: true, html: function (view) {
+  return card('You are in line', '<p>Many want tickets now. You keep your place.</p><div class="bar" aria-hidden="true"></div>' +
+    form(view, view.sent.action, '', sent_again(view) + '<button class="main">Try again</button>'), 1);
 } };

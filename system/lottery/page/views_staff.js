@@ -6,9 +6,24 @@ var acts = 0;  // forms on this page
 // A button that opens a form for the reason. `fields`: hidden ones, by name.
 function act(view, deed, fields, words, more) {
   var id = 'act-' + ++acts;
-  return '<details class="act" id="' + id + '"><summary>' + words + '</summary>' + form(view, '/staff/' + deed, '', hidden('q', view.q) +
-    Object.keys(fields).map(function (name) { return hidden(name, fields[name]); }).join('') + (more || '') +
-    field(id + '-reason', 'reason', 'Why?', 'required maxlength="200"') + '<button>' + words + '</button>') + '</details>';
+  var is_refused = view.sent && view.sent.action === '/staff/' + deed && Object.keys(fields).every(function (name) {
+    return view.sent.fields[name] === fields[name];
+  });
+  return '<details class="act" id="' + id + (is_refused ? '" open>' : '">') + '<summary>' + words + '</summary>' +
+    form(view, '/staff/' + deed, view.key, hidden('q', view.q) +
+      Object.keys(fields).map(function (name) { return hidden(name, fields[name]); }).join('') + (more || '') +
+      field(id + '-reason', 'reason', 'Why?', 'required maxlength="200"') + '<button>' + words + '</button>', { is_other: !is_refused }) + '</details>';
+}
+
+function signed(it) {
+  return escaped(it.staff) + ', ' + time(it.at_us, true) + ': ' + escaped(it.reason);
+}
+
+function acts_card(all) {
+  return !all || !all.length ? '' : card('Latest refunds and corrections', '<ul>' + all.map(function (it) {
+    return '<li><span>' + (it.is_refund ? 'Refund of ' + look_up(it.id) : 'Correction') + '</span> <span class="wait">' + money(it.amount) +
+      '</span> <span class="when">' + signed(it) + '</span></li>';
+  }).join('') + '</ul>');
 }
 
 function look_up(id) {
@@ -22,7 +37,7 @@ function customer_card(view, is_manager) {
     return act(view, 'mark', { id: view.q, mark: name, value: is_set ? 'no' : 'yes' }, is_set ? unset : set);
   };
   var change = function (value, words) {
-    return act(view, 'balance', { id: view.q, value: value, key: view.key }, words,
+    return act(view, 'balance', { id: view.q, value: value }, words,
       field('amount-' + value, 'amount', 'Amount, in ' + sign, 'inputmode="decimal" required'));
   };
   return card(escaped(view.q), hindrances(it.conduct) + '<p class="balance">' + money(it.balance.balance) + '</p>' +
@@ -34,17 +49,18 @@ function customer_card(view, is_manager) {
     }).join('') + mark('blocked', own.blocked, 'Block', 'Unblock') + mark('verified', own.verified, 'Confirm age and identity', 'Withdraw the confirmation') +
     (!is_manager ? '' : change('yes', 'Add to the balance') + change('no', 'Take from the balance') + act(view, 'reset', { id: view.q }, 'Make a recovery code',
       '<p class="hint">Whoever gets it can take the account over, so check first who asks. It replaces all other recovery codes.</p>'))) +
-    card('Tickets and payments', history_list(view, it.history, '/staff?q=', '/staff?q=' + encodeURIComponent(view.q) + '&amp;earlier=') || '<p>There are none.</p>');
+    acts_card(it.acts) + card('Tickets and payments', history_list(view, it.history, '/staff?q=', '/staff?q=' + encodeURIComponent(view.q) + '&amp;earlier=') || '<p>There are none.</p>');
 }
 
 function trail_card(view) {
   var it = view.trail.money;
   var is_purchase = it.reference[0] === 'p';
-  var steps = [look_up(it.user) + (is_purchase ? ' has reserved tickets for ' : ' has asked for a payout of ') + money(it.amount) + '.'].concat(
+  var refund = (view.trail.acts || []).filter(function (each) { return each.id === it.reference; })[0];
+  var steps = [look_up(it.user) + (is_purchase ? ' has reserved ' + (view.trail.number ? digits(view.trail.number) + ' in the ' + link_to_draw(view.trail.draw) : 'tickets') + ' for ' : ' has asked for a payout of ') + money(it.amount) + '.'].concat(
     it.payments.map(function (payment) {
       return time(payment.since_us) + ': ' + escaped(payment.kind + ' ' + payment.object + ' is ' + payment.state.toLowerCase()) + '.';
     }), it.disputes.map(function (dispute) { return escaped('The dispute ' + dispute.dispute + ' is ' + dispute.state + '. ' + dispute.decision); }),
-    view.trail.at_provider.map(escaped), ['It is ' + escaped(it.state) + (it.is_refunded_by_staff ? ', and staff have refunded it.' : '.')]);
+    view.trail.at_provider.map(escaped), ['It is ' + escaped(it.state) + (it.is_refunded_by_staff ? ', and staff have refunded it' + (refund ? ': ' + signed(refund) : '.') : '.')]);
   return card((is_purchase ? 'Purchase ' : 'Payout ') + escaped(it.reference), '<ol><li>' + steps.join('</li><li>') + '</li></ol>' +
     (it.state === 'CONFIRMED' && !it.is_refunded_by_staff ?
       act(view, 'refund', { id: it.reference }, 'Refund ' + money(it.amount), '<p class="hint">This cannot be undone. The tickets stay in the draw.</p>') : ''));
@@ -93,6 +109,15 @@ views.staff = { title: 'Back office', still: true, html: function (view) {
     (view.trail ? trail_card(view) : view.customer && view.customer.has_account ? customer_card(view, is_manager) :
       view.q ? '<p class="message">' + (view.is_incomplete ? 'That cannot be read just now.' : 'The lottery does not know ' + escaped(view.q) + '.') + '</p>' : '') +
     matters_card(view, is_manager) + sales_card(view, is_manager);
+} };
+
+views.correction = { title: 'Correct a balance', still: true, html: function (view) {
+  var typed = view.sent.fields;
+  return card('Correct the balance of ' + escaped(typed.id) + '?', '<table><tbody>' + row(['Old balance', money(view.before)]) +
+    row(['Change', (view.change > 0 ? '+' : '') + money(view.change)]) + row(['New balance', '<b>' + money(view.before + view.change) + '</b>']) +
+    '</tbody></table><p>Reason: ' + escaped(typed.reason) + '</p>' +
+    form(view, '/staff/balance', '', sent_again(view) + hidden('sure', 'yes') + '<button class="main">Book it</button>') +
+    '<p class="links"><a href="/staff?q=' + escaped(encodeURIComponent(typed.id)) + '">Book nothing</a></p>', 1);
 } };
 
 views.reset = { title: 'A recovery code', still: true, html: function (view) {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "system/lottery/payments/live_key.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/events.h"
 #include "system/probe/invariant.h"
@@ -42,6 +43,7 @@ Cashier::Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& pr
       ledger_(env, ledger),
       provider_(provider),
       terms_(options.terms),
+      key_(options.key),
       list_every_(options.list_every),
       list_pace_(env.now(), options.idle_list_every),
       late_rows_(env, ledger_, provider, options),
@@ -51,6 +53,23 @@ Cashier::Cashier(env::Env& env, const LedgerMembers& ledger, PaymentProvider& pr
       work_(env) {}
 
 void Cashier::start() {
+  if (key_) {
+    rounds_.spawn(start_if_admitted(*key_));
+  } else {
+    start_loops();
+  }
+}
+
+env::awaitable<void> Cashier::start_if_admitted(KeyTerms key) {
+  const bool is_admitted = co_await admit_key(&env_, &ledger_, key);
+  if (!is_admitted) {
+    env_.fail_stop(key.is_live ? kHasPlayMoney : kHasRealMoney);
+  } else if (!is_draining_) {
+    start_loops();
+  }
+}
+
+void Cashier::start_loops() {
   rounds_.spawn(lease_loop());
   rounds_.spawn(list_loop());
   rounds_.spawn(late_rows_.watch());
@@ -338,6 +357,21 @@ env::awaitable<Standing> Cashier::ask(PaymentStep step, env::Instant asked,
 }
 
 // The provider sends the event again until it gets a 2xx.
+// A copy that waits for its confirmation does not respond: the roll call may be its own.
+env::awaitable<bool> Cashier::answer_roll_call(std::string roll_call) {
+  Freshness linear{std::string(kLinear), 0};
+  std::string nobody;
+  const env::Result<LedgerReply> reply =
+      co_await ledger_.conduct(std::move(nobody), std::move(linear));
+  if (!reply || reply->status != 200) {
+    co_return false;
+  }
+  if (rpc::decode_known<ConductView>(reply->body).rules.restored_us != 0) {
+    co_return true;
+  }
+  co_return co_await provider_.answer_roll_call(std::move(roll_call));
+}
+
 env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
   Heard heard = co_await provider_.hear(event);
   int ledger_status = 0;
@@ -348,6 +382,10 @@ env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
         co_await ledger_.propose(std::move(*heard.fact), event.deadline);
     ledger_status = reply ? reply->status : 503;
     heard.status = ledger_status < 500 ? heard.status : 503;
+  }
+  if (!heard.roll_call.empty()) {
+    const bool is_done = co_await answer_roll_call(heard.roll_call);
+    heard.status = is_done ? 200 : 503;
   }
   probe::tracepoint(WebhookAnswered{event.body, ledger_status, heard.status});
   const ErrorView error = heard.status == 400

@@ -42,6 +42,9 @@ class Cashier {
   env::awaitable<rpc::HttpResponse> hear(rpc::HttpRequest event);
 
  private:
+  env::awaitable<void> start_if_admitted(KeyTerms key);
+  void start_loops();
+  env::awaitable<bool> answer_roll_call(std::string roll_call);
   env::awaitable<void> lease_loop();
   env::awaitable<void> list_loop();
   std::int64_t free_calls() const;
@@ -65,6 +68,7 @@ class Cashier {
   LedgerClient ledger_;
   PaymentProvider& provider_;
   const UseProvider terms_;
+  const std::optional<KeyTerms> key_;
   const env::Duration list_every_;
   CallLimit calls_;
   traffic::Breaker breaker_;

@@ -49,6 +49,8 @@ struct Standing {
   std::int32_t spent_keys = 0;
   // With `absent`: the provider's Unix time of the answer, if the answer has one.
   std::optional<std::int64_t> as_of_s = {};
+  // Of a refund that was looked for: the sum of the smaller ones that were made by hand.
+  std::int64_t refunded_in_parts = 0;
 };
 
 // The same as a fact for the ledger. REQUIRES: it is neither unknown nor absent.
@@ -65,6 +67,7 @@ inline RecordPayment fact_of(std::string payment, std::int64_t since_us, const S
 struct Heard {
   int status = 200;  // to answer with, once the ledger has the fact
   std::optional<Command> fact = {};
+  std::string roll_call = {};  // see PaymentProvider::call_the_roll()
 };
 
 // A step backwards through the list of what has moved.
@@ -129,6 +132,13 @@ class PaymentProvider {
   virtual env::awaitable<std::optional<MovementRows>> latest_charges(std::int64_t /*unix_us*/) {
     co_return MovementRows();
   }
+  // Whether another copy of this lottery is running. The copy that was restored at this time leaves
+  // an object at the provider, and a running one responds when it hears of it.
+  virtual env::awaitable<std::optional<bool>> call_the_roll(std::int64_t /*restore_us*/) {
+    co_return false;
+  }
+  // `roll_call`: of Heard. False: the provider has not answered.
+  virtual env::awaitable<bool> answer_roll_call(std::string /*roll_call*/) { co_return true; }
 };
 
 // The provider refuses the lottery's key or request, or cannot be reached. For operators.

@@ -272,6 +272,7 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
   const Said said = co_await get(std::move(target));
   Standing standing{said.is_list() ? Standing::Is::absent : Standing::Is::unknown};
   standing.as_of_s = said.date_s;
+  std::int64_t parts = 0;
   for (const rpc::Json& object : said.rows()) {  // the oldest comes last
     const Standing found = standing_of(object);
     // A whole refund that somebody has made by hand stands for ours, unless it has failed.
@@ -281,8 +282,11 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
                                : found.object == payment.object) {
       standing = standing.is == Standing::Is::absent || found.is != Standing::Is::failed ? found
                                                                                          : standing;
+    } else if (found.is != Standing::Is::failed) {
+      parts += number(object, "amount");
     }
   }
+  standing.refunded_in_parts = parts;
   co_return standing;
 }
 

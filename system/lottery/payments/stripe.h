@@ -38,6 +38,8 @@ class Stripe : public PaymentProvider {
   env::awaitable<std::vector<std::string>> trail(PaymentView payment) override;
   env::awaitable<Standing> refund(PaymentView payment, std::int32_t spent_keys) override;
   env::awaitable<std::optional<MovementRows>> latest_charges(std::int64_t unix_us) override;
+  env::awaitable<std::optional<bool>> call_the_roll(std::int64_t restore_us) override;
+  env::awaitable<bool> answer_roll_call(std::string roll_call) override;
 
  protected:
   // One request to the provider. All else in this class is computed from the answers.

@@ -75,10 +75,19 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
     const std::string status = text(object, "status");
     heard.status = owner ? 200 : 503;
     if (owner && !owner->payment.empty()) {
-      heard.fact = RecordDispute{owner->payment, owner->since_us, text(object, "id"),
-                                 number(object, "amount"), state_of_dispute(status)};
+      // An inquiry takes no money. If it becomes a chargeback, that is a new dispute to the ledger,
+      // which blocks payouts whatever staff have decided before.
+      const bool is_inquiry = status.starts_with("warning_");
+      heard.fact = RecordDispute{
+          owner->payment, owner->since_us, text(object, "id") + (is_inquiry ? "-inquiry" : ""),
+          is_inquiry ? 0 : number(object, "amount"), state_of_dispute(status)};
     }
     co_return heard;
+  }
+  if (text(body, "type") == "payment_intent.created" &&
+      text(object, "metadata.lottery") == options_.lottery &&
+      !text(object, "metadata.restored").empty()) {
+    heard.roll_call = text(object, "id");
   }
   const Owner owner = owner_of(object);
   const Standing standing = standing_of(object);

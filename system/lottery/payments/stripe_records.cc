@@ -12,6 +12,7 @@ namespace {
 const probe::Threshold<int> kObjectsPerPage{"cashier.objects_per_page", 100, {2, 4}};
 constexpr int kPagesSearched =
     10;  // for the payments of a lottery; the account may be a busy shop's
+constexpr env::Duration kRollCallLasts = std::chrono::seconds(5);
 
 }  // namespace
 
@@ -93,6 +94,31 @@ env::awaitable<std::optional<MovementRows>> Stripe::latest_charges(std::int64_t 
     }
   }
   co_return made;
+}
+
+// The object is an intent without a card, which moves no money. To cancel it is to respond.
+env::awaitable<std::optional<bool>> Stripe::call_the_roll(std::int64_t restore_us) {
+  const std::string time = std::to_string(restore_us);
+  std::string path = "/v1/payment_intents";
+  std::string form = "amount=100000&currency=" + options_.currency +
+                     "&metadata[lottery]=" + options_.lottery + "&metadata[restored]=" + time;
+  std::string key = options_.lottery + "-restored-" + time;
+  Said said = co_await post(path, std::move(form), std::move(key));
+  path += "/" + text(said.body, "id");
+  const env::Instant until = env_.now() + kRollCallLasts;
+  while (said.status == 200 && text(said.body, "status") != "canceled" && env_.now() < until) {
+    co_await env::sleep_for(env_, std::chrono::seconds(1));
+    said = co_await get(path);
+  }
+  co_return said.status == 200 ? std::optional(text(said.body, "status") == "canceled")
+                               : std::nullopt;
+}
+
+env::awaitable<bool> Stripe::answer_roll_call(std::string roll_call) {
+  std::string path = "/v1/payment_intents/" + roll_call + "/cancel";
+  std::string key = "roll-call-" + std::to_string(env_.random("stripe.key"));
+  const Said said = co_await post(std::move(path), std::string(), std::move(key));
+  co_return said.status == 200 || said.is_refusal();  // another server may have come first
 }
 
 env::awaitable<bool> Stripe::close_pages() {

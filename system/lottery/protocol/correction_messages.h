@@ -77,6 +77,9 @@ inline std::string settled_note(std::string_view movement) {
   return std::string(kSettledNote).append(movement);
 }
 
+// A session of kLedgerItself with the Unix time, in microseconds, of the latest restore.
+inline constexpr std::string_view kRestoreTimeNote = "restore-time/";
+
 // The books come from a backup, so bank, provider and users may be ahead of them. Nothing is sold
 // or paid out until ConfirmRestore. The reply to both is the RulesView.
 struct MarkRestored {

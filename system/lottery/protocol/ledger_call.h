@@ -81,14 +81,17 @@ using StateCounts = std::vector<StateCount>;
 
 // What operators watch: the money in some accounts, in minor units, and the replica's disk.
 struct FiguresView {
+  static constexpr std::size_t kFirstMembers = 6;
   std::int64_t house = 0;
   std::int64_t at_bank = 0;  // SETTLED
   std::int64_t fees = 0;
   std::int64_t disputed = 0;
   std::int64_t free_bytes = -1;  // -1: unknown
   std::int64_t all_bytes = -1;
+  bool lacks_verified_users = false;  // although only those may buy
 };
-BOOST_DESCRIBE_STRUCT(FiguresView, (), (house, at_bank, fees, disputed, free_bytes, all_bytes))
+BOOST_DESCRIBE_STRUCT(FiguresView, (),
+                      (house, at_bank, fees, disputed, free_bytes, all_bytes, lacks_verified_users))
 
 // `body`: the JSON for the client. `index`: the index of the log that the reply reflects.
 struct LedgerAnswer {

@@ -59,9 +59,16 @@ struct HistoryRow {
   std::string number = {};   // of a ticket that has won
   std::string account = {};  // to which a payout went
   bool was_unfunded = false;  // a payout was returned because the operator's balance was too low
+  // What the transfers of this event have moved; below 0: from there. All rows of a user, with
+  // HistoryView::others, add up to the balance.
+  std::int64_t to_balance = 0;
+  std::int64_t to_card = 0;
+
+  bool operator==(const HistoryRow&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(HistoryRow, (),
-                      (sequence, topic, kind, payload, place, at_us, number, account, was_unfunded))
+                      (sequence, topic, kind, payload, place, at_us, number, account, was_unfunded,
+                       to_balance, to_card))
 
 // GET /v1/history, and GET /v1/history/{earlier} for the page before it.
 struct HistoryView {
@@ -69,7 +76,10 @@ struct HistoryView {
   std::vector<HistoryRow> rows;  // the oldest first
   std::int64_t last = 0;         // the place of the user's newest row
   std::int64_t earlier = 0;      // the sequence of the row before these; 0: there is none
+  // On the first page, the transfers that have no notification: `paying`, with a PayoutView, and
+  // `taken_back` after a dispute, with a PurchaseView.
+  std::vector<HistoryRow> others = {};
 };
-BOOST_DESCRIBE_STRUCT(HistoryView, (), (rows, last, earlier))
+BOOST_DESCRIBE_STRUCT(HistoryView, (), (rows, last, earlier, others))
 
 }  // namespace lottery

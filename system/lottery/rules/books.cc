@@ -132,6 +132,14 @@ std::optional<std::int64_t> Books::taken_by(std::string_view transfer, std::stri
   return query.step() ? std::optional(query.integer(0)) : std::nullopt;
 }
 
+std::int64_t Books::change_of(std::string_view account, std::string_view transfer) {
+  store::Query query = database_.query(
+      "SELECT amount * ((credit = ?1) - (debit = ?1)) FROM transfers "
+      "WHERE id = ?2 AND (state = 'posted' OR state = 'pending')",
+      account, transfer);
+  return query.step() ? query.integer(0) : 0;
+}
+
 void Books::append(const Transfer& transfer, std::string_view state) {
   invariant(!transfer.id.empty(), "a transfer has an id");
   invariant(transfer.amount > 0, "a transfer moves a positive amount");

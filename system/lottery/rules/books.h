@@ -96,6 +96,9 @@ class Books {
   // The same, but below 0 if `account` is not the one that it debits.
   std::optional<std::int64_t> taken_by(std::string_view transfer, std::string_view account);
 
+  // What a posted or pending transfer adds to the account; below 0: what it takes. Else 0.
+  std::int64_t change_of(std::string_view account, std::string_view transfer);
+
   // Writes a posted transfer; nothing when the amount is 0. Errors: OverLimit; store::Error when
   // the id is used.
   void post(Ledger ledger, const Transfer& transfer);

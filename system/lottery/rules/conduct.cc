@@ -46,6 +46,17 @@ StandingView Conduct::standing(std::string_view user) {
 
 RulesView Conduct::rules() { return view_in<RulesView>(sessions_.find(kRulesNote)); }
 
+bool Conduct::is_anybody_verified() {
+  for (store::Query row = sessions_.data_from(standing_note("")); row.step();) {
+    if (!rpc::try_decode_known<StandingView>(row.text(0))
+             .value_or(StandingView())
+             .verified.empty()) {
+      return true;
+    }
+  }
+  return false;
+}
+
 Outcome Conduct::execute(const SetLimit& command, const LogPoint& at) {
   if ((command.kind != "deposits" && command.kind != "losses") ||
       (command.days != 1 && command.days != 7 && command.days != 30) || command.amount < 0 ||

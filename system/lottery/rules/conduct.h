@@ -36,6 +36,7 @@ class Conduct {
 
   StandingView standing(std::string_view user);
   RulesView rules();
+  bool is_anybody_verified();
   Reply save(const RulesView& rules);  // replies with them
 
  private:

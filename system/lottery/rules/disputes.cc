@@ -70,6 +70,11 @@ std::vector<DisputeView> Disputes::of(std::string_view purchase) {
       database_.query("SELECT * FROM disputes WHERE purchase = ?1 ORDER BY id", purchase));
 }
 
+std::vector<DisputeView> Disputes::decided_of(std::string_view user) {
+  return disputes_in(database_.query(
+      "SELECT * FROM disputes WHERE user = ?1 AND decision <> '' ORDER BY id", user));
+}
+
 std::optional<DisputeView> Disputes::find(std::string_view id) {
   std::vector<DisputeView> found =
       disputes_in(database_.query("SELECT * FROM disputes WHERE id = ?1", id));

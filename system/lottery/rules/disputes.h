@@ -24,6 +24,7 @@ class Disputes {
   bool blocks(std::string_view user);
   std::vector<DisputeView> undecided(std::int64_t limit, std::int64_t skip);
   std::vector<DisputeView> of(std::string_view purchase);
+  std::vector<DisputeView> decided_of(std::string_view user);
 
  private:
   std::optional<DisputeView> find(std::string_view id);

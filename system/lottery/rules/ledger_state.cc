@@ -259,7 +259,11 @@ FiguresView LedgerState::figures() {
     const Account account = books_.account(id);
     return account.credits_posted - account.debits_posted;
   };
-  return {in(kHouseAccount), -in(kSettledAccount), -in(kFeesAccount), -in(kDisputesAccount)};
+  FiguresView view{in(kHouseAccount), -in(kSettledAccount), -in(kFeesAccount),
+                   -in(kDisputesAccount)};
+  view.lacks_verified_users =
+      !conduct_.rules().verified_only.empty() && !conduct_.is_anybody_verified();
+  return view;
 }
 StateCounts LedgerState::purchase_counts() { return purchases_.counts(); }
 

@@ -135,6 +135,8 @@ class LedgerState {
   Reply reply_in(const IdempotencyRow& row);
   std::optional<Purchase> any_purchase(std::string_view id);  // also in the archive
   void add_details(HistoryRow& row);
+  void add_amounts(HistoryRow& row, const std::string& wallet);
+  void add_amounts_of_purchase(HistoryRow& row, const std::string& wallet);
 
   store::Database& database_;
   store::Archive archive_;

@@ -29,7 +29,8 @@ std::optional<ConfirmationView> LedgerState::confirmation(std::string_view user,
   }
   const std::optional<Payment> payment = payments_.find(found->bank_key);
   const bool is_wanted = payment && view_of(*payment, &*found, nullptr, last_now_us_).is_wanted;
-  return ConfirmationView{is_wanted ? payment->url : std::string()};
+  const bool is_stopped = !conduct_.rules().sales_stopped.empty();
+  return ConfirmationView{is_wanted && !is_stopped ? payment->url : std::string()};
 }
 
 MattersView LedgerState::matters(std::int64_t now_us, std::int64_t skip) {

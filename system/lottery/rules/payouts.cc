@@ -200,6 +200,14 @@ std::optional<PayoutView> Payouts::find(std::string_view id) {
   return payout.has_value() ? std::optional(view_of(*payout)) : std::nullopt;
 }
 
+std::vector<PayoutView> Payouts::under_way_of(std::string_view user) {
+  if (books_.account(wallet_account(user)).debits_pending == 0) {
+    return {};
+  }
+  return database_.query(kSelectPayouts + "state = 'PAYING' AND user = ?1", user)
+      .all([](const store::Query& row) { return view_of(read_payout(row)); });
+}
+
 BalanceView Payouts::balance(std::string_view user) {
   const Account wallet = books_.account(wallet_account(user));
   return {std::string(user), books_.balance_of(user), wallet.debits_pending};

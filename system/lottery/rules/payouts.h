@@ -80,6 +80,7 @@ class Payouts {
   bool settle(const RecordSettlement& row);
 
   std::optional<PayoutView> find(std::string_view id);
+  std::vector<PayoutView> under_way_of(std::string_view user);
   BalanceView balance(std::string_view user);
 
   Payout get(std::string_view id);  // Errors: store::Error when there is none

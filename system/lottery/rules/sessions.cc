@@ -37,6 +37,10 @@ std::optional<SessionView> Sessions::find(std::string_view session) {
       });
 }
 
+store::Query Sessions::data_from(const std::string& prefix) {
+  return database_.query("SELECT data FROM sessions WHERE id GLOB '" + prefix + "*'");
+}
+
 void Sessions::note(std::string session, std::string data) {
   const std::int64_t version = find(session).value_or(SessionView()).version + 1;
   save({std::move(session), std::string(kLedgerItself), version, std::move(data)});

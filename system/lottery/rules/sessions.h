@@ -18,6 +18,8 @@ class Sessions {
 
   Reply run(const SessionPut& command);
   std::optional<SessionView> find(std::string_view session);
+  // The data of each session whose id begins so. REQUIRES: `prefix` has no wildcard of GLOB.
+  store::Query data_from(const std::string& prefix);
   // Stores the next version of a session of kLedgerItself.
   void note(std::string session, std::string data);
 

@@ -1,4 +1,5 @@
 // Signing in and out, and what users do for their own safety: passwords, codes, limits and breaks.
+#include <algorithm>
 #include <utility>
 
 #include "system/lottery/accounts/complaints.h"
@@ -22,17 +23,30 @@ bool is_partly_done(const rpc::HttpResponse& response) {
   return response.body.find(kPartlyDone) != std::string::npos;
 }
 
+// The page that somebody wanted before signing in. A link must not lead people to another site.
+std::string wanted_page(const Fields& fields) {
+  const std::string next = field(fields, "next");
+  const bool is_ours =
+      next.starts_with('/') && !next.starts_with("//") &&
+      std::ranges::all_of(next, [](char c) { return c > ' ' && c <= '~' && c != '\\'; });
+  return is_ours ? next : "";
+}
+
 }  // namespace
 
 using rpc::Json;
 
 Website::Response Website::ask_registry(Visit* visit, std::string_view deed) {
-  const Fields fields = deed == "guard" || deed == "first-codes"
-                            ? Fields()
-                            : visit->fields;  // which may have been refused
-  const AccountWish wish{field(fields, "name"), field(fields, "password"),
-                         field(fields, "new_password"), field(fields, "code"),
-                         field(fields, "salt")};
+  AccountWish wish;
+  if (deed != "guard" && deed != "first-codes") {  // which follow forms that may have been refused
+    const Fields& fields = visit->fields;
+    wish = {field(fields, "name"), field(fields, "password"), field(fields, "new_password"),
+            field(fields, "code"), field(fields, deed == "codes" ? "key" : "salt")};
+  } else if (const std::string salt = field(visit->fields, "salt");
+             salt.size() == kKey_bytes &&
+             salt.find_first_not_of("0123456789abcdef") == std::string::npos) {
+    wish.salt = salt;
+  }
   return ask(visit, "POST", std::string(kAccountsPath).append(deed), rpc::encode(wish));
 }
 
@@ -41,14 +55,17 @@ bool Website::may_try_a_password(const Visit& visit) {
 }
 
 Website::Response Website::sign_in(Visit* visit, std::string deed) {
-  std::string wrong = kTooManySignIns;
+  visit->refusal = kTooManySignIns;
+  const std::string next = wanted_page(visit->fields);
   const std::string numbers = number_in(field(visit->fields, "numbers")).substr(0, kDigits);
   if (may_try_a_password(*visit)) {
     const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
     if (outcome.status == 200) {
       const std::string login = rpc::decode_known<AccountView>(outcome.body).login;
       rpc::HttpResponse response =
-          go_to(with_number(deed == "sign-up" ? "/welcome" : "/", numbers));
+          go_to(deed == "sign-up" ? with_parameter(with_number("/welcome", numbers), "next", next)
+                : next.empty()    ? with_number("/", numbers)
+                                  : next);
       if (deed == "recover") {
         signed_out_(login.substr(0, login.find('.')));
         response = go_to("/security", "You have a new password, and no second factor.", News::good);
@@ -59,19 +76,19 @@ Website::Response Website::sign_in(Visit* visit, std::string deed) {
     if (is_partly_done(outcome)) {
       signed_out_(plain_name(field(visit->fields, "name")));
     }
-    wrong = complaint_in(outcome);
+    visit->refusal = complaint_in(outcome);
   }
-  Json view{{"page", deed == "recover" ? "recover" : "sign_in"},
-            {"message", wrong},
-            {"tried", deed},
-            {"name", field(visit->fields, "name").substr(0, 100)},
-            {"numbers", numbers}};
-  co_return page(*visit, std::move(view), 400);
+  Json view{
+      {"page", deed == "recover" ? "recover" : "sign_in"}, {"next", next}, {"numbers", numbers}};
+  co_return page(*visit, std::move(view));
 }
 
 Website::Response Website::welcome(Visit* visit) {
+  const std::string wanted = wanted_page(visit->fields);
   const std::string next =
-      with_number("/", number_in(field(visit->fields, "number")).substr(0, kDigits));
+      !wanted.empty()
+          ? wanted
+          : with_number("/", number_in(field(visit->fields, "number")).substr(0, kDigits));
   const rpc::HttpResponse first = co_await ask_registry(visit, "first-codes");
   if (first.status >= 429) {
     co_return busy(*visit);
@@ -106,13 +123,13 @@ Website::Response Website::sign_out(Visit* visit, std::string deed) {
   co_return response;
 }
 
-Website::Response Website::security(Visit* visit, std::string message) {
+Website::Response Website::security(Visit* visit) {
   const rpc::HttpResponse guard = co_await ask_registry(visit, "guard");
   if (guard.status != 200) {  // 401: what the message is about has ended this sign-in
-    co_return guard.status == 401 ? go_to("/sign-in", message) : busy(*visit);
+    co_return guard.status == 401 ? go_to("/sign-in", visit->refusal) : busy(*visit);
   }
-  Json view{{"page", "security"}, {"guard", rpc::parse(guard.body)}, {"message", message}};
-  co_return page(*visit, std::move(view), message.empty() ? 200 : 400);
+  Json view{{"page", "security"}, {"guard", rpc::parse(guard.body)}};
+  co_return page(*visit, std::move(view));
 }
 
 Website::Response Website::secure(Visit* visit, std::string deed) {
@@ -120,15 +137,16 @@ Website::Response Website::secure(Visit* visit, std::string deed) {
     co_return problem(*visit, 404, "There is nothing here");
   }
   if (!may_try_a_password(*visit)) {
-    co_return go_to("/security", kTooManySignIns);
+    visit->refusal = kTooManySignIns;
+    co_return co_await security(visit);
   }
   const rpc::HttpResponse outcome = co_await ask_registry(visit, deed);
   if (outcome.status != 200) {
     if (is_partly_done(outcome)) {
       signed_out_(visit->user);
     }
-    std::string wrong = complaint_in(outcome);
-    co_return co_await security(visit, std::move(wrong));
+    visit->refusal = complaint_in(outcome);
+    co_return co_await security(visit);
   }
   const auto done = rpc::decode_known<AccountView>(outcome.body);
   if (deed == "codes") {
@@ -151,7 +169,7 @@ Website::Response Website::limits(Visit* visit) {
   if (!conduct.is_object()) {
     co_return busy(*visit);
   }
-  Json view{{"page", "limits"}, {"conduct", std::move(conduct)}, {"key", new_key()}};
+  Json view{{"page", "limits"}, {"conduct", std::move(conduct)}};
   co_return page(*visit, std::move(view));
 }
 
@@ -162,11 +180,10 @@ Website::Response Website::restrain(Visit* visit, std::string path) {
   const std::string typed = field(visit->fields, "amount");
   const std::optional<std::int64_t> amount =
       typed.empty() ? kNoLimit : amount_in(typed, options_.currency);
-  if (!amount) {
-    co_return go_to("/limits", kHowToWriteAmounts);
-  }
-  if (path == "/breaks" && field(visit->fields, "sure").empty()) {
-    co_return go_to("/limits", "Please confirm that you know that a break cannot be ended early.");
+  if (!amount || (path == "/breaks" && field(visit->fields, "sure").empty())) {
+    visit->refusal = !amount ? kHowToWriteAmounts
+                             : "Please confirm that you know that a break cannot be ended early.";
+    co_return co_await limits(visit);
   }
   const std::string body =
       path == "/breaks" ? rpc::encode(BreakRequest{days})
@@ -175,12 +192,19 @@ Website::Response Website::restrain(Visit* visit, std::string path) {
       visit, "POST", "/v1" + path, body,
       path == "/limits" ? new_key() : signer_.sign("key " + field(visit->fields, "key") + body));
   const rpc::HttpResponse outcome = co_await std::move(asking);
-  const bool waits = path == "/limits" && outcome.status == 200 &&
-                     rpc::decode_known<Limit>(outcome.body).next_from_us != 0;
-  co_return go_to("/limits", outcome,
+  if (is_unanswered(outcome)) {
+    co_return no_answer(*visit);
+  }
+  if (outcome.status >= 300) {
+    note_refusal(visit, outcome);
+    co_return co_await limits(visit);
+  }
+  const bool waits = path == "/limits" && rpc::decode_known<Limit>(outcome.body).next_from_us != 0;
+  co_return go_to("/limits",
                   path == "/breaks" ? "Your break has begun."
                   : waits           ? "Your higher limit holds in 24 hours."
-                                    : "Your limit holds from now on.");
+                                    : "Your limit holds from now on.",
+                  News::good);
 }
 
 }  // namespace lottery

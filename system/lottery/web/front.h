@@ -16,8 +16,9 @@ class Front {
   virtual env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request,
                                                    rpc::HttpHandler api) = 0;
   // Sets the header x-user to whoever has sent the request, and removes it when nobody has signed
-  // in. `api` as for answer(). Ownership: `request` outlives the call.
-  virtual env::awaitable<void> identify(rpc::HttpRequest* request, rpc::HttpHandler api) = 0;
+  // in. False: nobody can say that now. `api` as for answer(). Ownership: `request` outlives the
+  // call.
+  virtual env::awaitable<bool> identify(rpc::HttpRequest* request, rpc::HttpHandler api) = 0;
   // `told` is called with the name of each user who signs out here.
   virtual void on_sign_out(std::function<void(const std::string& user)> told) = 0;
 };

@@ -75,8 +75,7 @@ Website::Response Website::account(Visit* visit) {
             {"under_way", std::move(under_way)},
             {"conduct", std::move(conduct)},
             {"leaving", visit->balance.at("leaving")},
-            {"history", std::move(history)},
-            {"key", new_key()}};
+            {"history", std::move(history)}};
   co_return page(*visit, std::move(view));
 }
 

@@ -1,5 +1,6 @@
 // What people order: the forms behind POST.
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <iterator>
 #include <sstream>
 #include <utility>
@@ -7,6 +8,7 @@
 #include "system/env/async.h"
 #include "system/lottery/accounts/unicode.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/watermark.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/event.h"
 #include "system/rpc/parse.h"
@@ -16,13 +18,10 @@ namespace {
 
 using rpc::Json;
 
-constexpr std::size_t kTicketsAtOnce = 10;
-
-// The words of a text, between spaces, commas and line breaks.
-std::vector<std::string> words_in(std::string text) {
-  std::ranges::replace_if(text, [](char c) { return c == ',' || c == ';'; }, ' ');
-  std::istringstream stream(text);
-  return {std::istream_iterator<std::string>(stream), {}};
+// Whether the purchase or payout is older than the log entry that has given this response. Its id
+// names its entry, as in "p12.0".
+bool is_a_repeat(const rpc::HttpResponse& response, const std::string& id) {
+  return std::stoll(id.substr(1)) < index_of_watermark(response.header(kWatermarkHeader));
 }
 
 bool is_number(const std::string& text) {
@@ -48,6 +47,12 @@ std::vector<std::string> numbers_in(std::string text) {
 
 }  // namespace
 
+std::vector<std::string> words_in(std::string text) {
+  std::ranges::replace_if(text, [](char c) { return c == ',' || c == ';'; }, ' ');
+  std::istringstream stream(text);
+  return {std::istream_iterator<std::string>(stream), {}};
+}
+
 Website::Response Website::reserve(Visit* visit, std::string number, std::string key) {
   HoldRequest hold;
   hold.draw = field(visit->fields, "draw");
@@ -62,10 +67,18 @@ Website::Response Website::buy(Visit* visit) {
   if (!number.empty() && !is_number(number)) {
     co_return go_to("/", "A number has six digits, such as 004711.");
   }
-  Response asking = reserve(visit, number, field(visit->fields, "key"));
+  Response asking = reserve(visit, number, field(visit->fields, "key") + number);
   const rpc::HttpResponse response = co_await std::move(asking);
   if (response.status == 201) {
-    co_return go_to("/purchases/" + rpc::parse(response.body).at("purchase").get<std::string>());
+    const std::string id = rpc::decode_known<PurchaseView>(response.body).purchase;
+    co_return go_to("/purchases/" + id,
+                    is_a_repeat(response, id)
+                        ? "We had this form already, and it counts once. This is its ticket."
+                        : "",
+                    News::good);
+  }
+  if (is_unanswered(response)) {
+    co_return no_answer(*visit);
   }
   if (response.headers.contains(kPlaceHeader)) {
     Json view{{"page", "waiting"}};
@@ -82,9 +95,10 @@ Website::Response Website::buy_several(Visit* visit) {
       typed == field(visit->fields, "numbers") && std::ranges::all_of(numbers, is_number);
   numbers.resize(numbers.size() +
                  std::clamp(std::atoi(field(visit->fields, "lucky").substr(0, 3).c_str()), 0, 100));
+  const std::string back = with_parameter("/several?numbers=" + encoded(typed), "lucky",
+                                          field(visit->fields, "lucky").substr(0, 3));
   if (!are_numbers || numbers.empty() || numbers.size() > kTicketsAtOnce) {
-    co_return go_to("/several?numbers=" + encoded(typed),
-                    "Please choose one to ten tickets. Each number has six digits.");
+    co_return go_to(back, "Please choose one to ten tickets. Each number has six digits.");
   }
   std::string missing;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
@@ -96,10 +110,16 @@ Website::Response Website::buy_several(Visit* visit) {
       continue;
     }
     if (i == 0 && response.headers.contains(kPlaceHeader)) {
-      co_return go_to("/several?numbers=" + encoded(typed),
+      co_return go_to(back,
                       "Many want tickets now. You are in line; please press again in a moment.");
     }
+    if (is_unanswered(response)) {
+      co_return no_answer(*visit, missing);
+    }
     const std::string why = detail_of(response);
+    if (i == 0 && why != kSoldOut) {
+      co_return go_to(back, why);
+    }
     missing += why == kSoldOut
                    ? (numbers[i].empty() ? "A lucky number" : numbers[i]) + " is sold out. "
                    : why;
@@ -120,6 +140,9 @@ Website::Response Website::pay_basket(Visit* visit) {
   if (purchases.size() > kTicketsAtOnce || (card != "balance" && !options_.payment_pages.empty())) {
     co_return go_to("/basket", "Please pay these tickets one by one.");
   }
+  const auto about_them = [visit](const char* path) {
+    return with_parameter(path, "about", field(visit->fields, "purchases").substr(0, 200));
+  };
   bool is_paid = true;
   std::size_t taken = 0;
   for (const std::string& purchase : purchases) {
@@ -132,12 +155,15 @@ Website::Response Website::pay_basket(Visit* visit) {
       const std::string others = std::to_string(taken) + " of " + std::to_string(purchases.size()) +
                                  (taken == 1 ? " tickets is" : " tickets are") +
                                  (is_paid ? " paid" : " being paid") + ". About the rest: ";
-      co_return go_to("/basket", (taken == 0 ? "" : others) + detail_of(response));
+      const std::string so_far = taken == 0 ? "" : others;
+      co_return is_unanswered(response)
+          ? no_answer(*visit, so_far)
+          : go_to(about_them("/basket"), so_far + detail_of(response));
     }
     ++taken;
     is_paid = is_paid && response.status == 200;
   }
-  co_return go_to("/account",
+  co_return go_to(is_paid ? "/account" : about_them("/account"),
                   is_paid ? "All tickets are paid. Good luck!" : "Your payments are under way.",
                   News::good);
 }
@@ -149,21 +175,33 @@ Website::Response Website::act(Visit* visit, std::string path) {
   Response asking = ask(visit, "POST", "/v1" + path, pays ? rpc::encode(card) : std::string(),
                         field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
+  if (is_unanswered(response)) {
+    co_return no_answer(*visit);
+  }
   const std::string place = path.substr(0, path.rfind('/'));
+  const std::string id = place.substr(place.rfind('/') + 1);
   if (pays && response.status == 202 && !options_.payment_pages.empty()) {
     // If the provider needs longer, the page of the purchase has a link.
     const env::Instant until = env_.now() + std::chrono::seconds(4);
     for (env::Duration pause = std::chrono::milliseconds(100); env_.now() < until;
          pause += pause / 4) {
       co_await env::sleep_for(env_, pause);
-      std::string purchase = place.substr(place.rfind('/') + 1);
-      std::string url = co_await where_to_pay(visit, std::move(purchase));
+      std::string url = co_await where_to_pay(visit, id);
       if (!url.empty()) {
         co_return go_to(std::move(url));
       }
     }
   }
-  co_return go_to(place, response.status < 300 ? std::string() : detail_of(response));
+  const bool gives_back = path.ends_with("/cancel");
+  const std::string about_it = with_parameter(place, "about", id);
+  if (response.status >= 300) {
+    co_return go_to(gives_back ? place : about_it, detail_of(response));
+  }
+  co_return go_to(about_it,
+                  gives_back               ? "The ticket is given back."
+                  : response.status == 200 ? "Paid. The ticket is yours."
+                                           : "Your payment has begun.",
+                  News::good);
 }
 
 env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purchase) {
@@ -173,34 +211,43 @@ env::awaitable<std::string> Website::where_to_pay(Visit* visit, std::string purc
   co_return url.starts_with(options_.payment_pages + "/") || url.starts_with("https://") ? url : "";
 }
 
+rpc::HttpResponse Website::payout_form(const Visit& visit) {
+  Json view{{"page", "payout"}};
+  return page(visit, std::move(view));
+}
+
 Website::Response Website::pay_out(Visit* visit) {
   const std::optional<std::int64_t> amount =
       amount_in(field(visit->fields, "amount"), options_.currency);
-  if (!amount) {
-    co_return payout_again(*visit, kHowToWriteAmounts);
+  const std::string account = boost::algorithm::trim_copy(field(visit->fields, "account"));
+  const std::string password = field(visit->fields, "password");
+  visit->refusal = !amount           ? kHowToWriteAmounts
+                   : *amount == 0    ? kAmountIsZero
+                   : account.empty() ? "Please enter the account that is to get the money."
+                   : !password.empty() && !may_try_a_password(*visit) ? kTooManySignIns
+                                                                      : "";
+  if (!amount || !visit->refusal.empty()) {
+    co_return payout_form(*visit);
   }
-  Json wanted = rpc::to_json(WithdrawalRequest{*amount, field(visit->fields, "account")});
-  wanted["password"] = field(visit->fields, "password");
+  Json wanted = rpc::to_json(WithdrawalRequest{*amount, account});
+  wanted["password"] = password;
   wanted["code"] = field(visit->fields, "code");
-  if (wanted.at("password") != "" && !may_try_a_password(*visit)) {
-    co_return go_to("/account", kTooManySignIns);
-  }
   Response asking =
       ask(visit, "POST", "/v1/payouts", rpc::text_of(wanted), field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
-  const bool lacks_proof = response.body.starts_with(R"({"error":"password_needed")") ||
-                           response.body.starts_with(R"({"error":"refused")");
-  co_return lacks_proof ? payout_again(*visit, detail_of(response))
-                        : go_to("/account", response, "Your payout is on its way.");
-}
-
-// The account's page would offer the whole balance again, and forget the destination.
-rpc::HttpResponse Website::payout_again(const Visit& visit, const std::string& message) {
-  Json view{{"page", "payout"}, {"message", message}};
-  for (const char* name : {"amount", "account", "key"}) {
-    view[name] = field(visit.fields, name).substr(0, 100);
+  if (is_unanswered(response)) {
+    co_return no_answer(*visit);
   }
-  return page(visit, std::move(view), 400);
+  if (response.status >= 300) {
+    note_refusal(visit, response);
+    visit->balance = co_await look(visit, "/v1/balance");
+    co_return payout_form(*visit);
+  }
+  const std::string id = rpc::decode_known<PayoutView>(response.body).payout;
+  co_return go_to(with_parameter("/account", "about", id),
+                  is_a_repeat(response, id) ? "We had this form already, and it counts once."
+                                            : "Your payout is accepted.",
+                  News::good);
 }
 
 }  // namespace lottery

@@ -41,7 +41,7 @@ Website::Response Website::several(Visit* visit) {
   const Json rows = co_await look(visit, "/v1/history");
   Json view{{"page", "several"},
             {"draws", std::move(draws)},
-            {"key", new_key()},
+            {"lucky", field(visit->fields, "lucky").substr(0, 3)},
             {"numbers", field(visit->fields, "numbers").substr(0, 200)},
             {"history", rows}};
   co_return page(*visit, std::move(view));
@@ -52,7 +52,7 @@ Website::Response Website::basket(Visit* visit) {
   if (!under_way.is_object()) {
     co_return busy(*visit);
   }
-  Json view{{"page", "basket"}, {"under_way", std::move(under_way)}, {"key", new_key()}};
+  Json view{{"page", "basket"}, {"under_way", std::move(under_way)}};
   co_return page(*visit, std::move(view));
 }
 
@@ -96,7 +96,6 @@ Website::Response Website::home(Visit* visit) {
     if (seen.is_object() && !on_sale) {
       results.push_back(std::move(seen));
     } else if (seen.is_object() && seen.at("state") == "OPEN") {
-      seen["key"] = new_key();
       draws.insert(draws.begin(), std::move(seen));
     }
     topics.push_back("draw:" + id);
@@ -130,8 +129,11 @@ Website::Response Website::purchase(Visit* visit, std::string id) {
   const std::string topic = "draw:" + purchase.at("draw").get<std::string>();
   Json view{{"page", "purchase"},
             {"topics", Json::array({"here", topic})},
-            {"purchase", std::move(purchase)},
-            {"keys", Json::array({new_key(), new_key(), new_key()})}};
+            {"purchase", std::move(purchase)}};
+  if (state == "HELD" || state == "CHARGING") {
+    const bool is_stopped = co_await are_sales_stopped(visit);
+    view["is_stopped"] = is_stopped;
+  }
   if (state == "CHARGING" || state == "ABANDONING" || state == "REFUNDING") {
     view["reload_s"] = 2;
   }

@@ -25,14 +25,32 @@ std::string policy_with(const std::string& payment_pages) {
 
 using rpc::Json;
 
+bool is_unanswered(const rpc::HttpResponse& response) {
+  return response.status >= 500 && !response.headers.contains(kReasonHeader);
+}
+
 std::string detail_of(const rpc::HttpResponse& response) {
   const Json body = rpc::try_parse(response.body);
-  const bool is_unanswered = response.status >= 500 && !response.headers.contains(kReasonHeader);
-  if (is_unanswered || !body.is_object() || !body.value("detail", Json()).is_string()) {
-    return "We have no answer yet. Please look whether it has worked, and else try again.";
+  if (!body.is_object() || !body.value("detail", Json()).is_string()) {
+    return "That has not worked. Please try again.";
+  }
+  if (body.value("error", Json()) == "key_reused") {
+    return "This form was sent before, with other entries. Please look what has come of that, "
+           "before you send it again.";
   }
   return body.value("error", Json()) == "sold_out" ? kSoldOut
                                                    : body.at("detail").get<std::string>();
+}
+
+env::awaitable<void> Website::look_at_subjects(Visit* visit) {
+  std::vector<std::string> ids = words_in(field(visit->fields, "about"));
+  ids.resize(std::min(ids.size(), kTicketsAtOnce));
+  for (const std::string& id : ids) {
+    const std::string target =
+        (id.starts_with('w') ? "/v1/payouts/" : "/v1/purchases/") + encoded(id);
+    Json subject = co_await look(visit, target);
+    visit->subjects.push_back(std::move(subject));
+  }
 }
 
 rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
@@ -52,7 +70,8 @@ rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
   view["copies"] = calendar.copies;
   view["tiers"] = rpc::to_json(calendar.game.tiers);
   view["odds"] = rpc::to_json(odds_of(calendar.game, calendar.price));
-  view["sold_out"] = kSoldOut;
+  view["key"] = visit.key.empty() ? new_key() : visit.key;
+  view["subjects"] = visit.subjects;
   view["now_us"] = env::to_unix_us(env_.wall_now());
   // It is shown to those who have nothing better, and loads itself again.
   const bool is_wanting = visit.request.method == "GET" && (visit.is_incomplete || status == 503);
@@ -73,6 +92,21 @@ rpc::HttpResponse Website::page(const Visit& visit, Json view, int status) {
   if (const auto [text, news] = news_in(visit); !text.empty()) {
     view["message"] = text;
     view["is_good"] = news == News::good;
+  }
+  if (visit.request.method == "POST") {
+    Fields typed = visit.fields;
+    for (const char* const secret : {"token", "password", "new_password", "code"}) {
+      typed.erase(secret);
+    }
+    for (auto& [name, value] : typed) {
+      constexpr std::size_t kLongest_bytes = 1000;
+      value.resize(std::min(value.size(), kLongest_bytes));
+    }
+    view["sent"] = {{"action", path_of(visit.request)}, {"fields", typed}};
+  }
+  if (!visit.refusal.empty()) {
+    view["message"] = visit.refusal;
+    status = std::max(status, 400);
   }
   rpc::HttpResponse response;
   response.status = is_wanting ? 503 : status;
@@ -112,16 +146,10 @@ std::pair<std::string, Website::News> Website::news_in(const Visit& visit) const
 rpc::HttpResponse Website::go_to(std::string path, const std::string& message, News news) const {
   if (!message.empty()) {
     const std::string word = news == News::good ? "told" : "said";
-    path += (path.find('?') == path.npos ? "?" : "&") + word + "=" + encoded(message) +
-            "&by=" + signer_.sign(word + " " + message);
+    path =
+        with_parameter(path, word.c_str(), message) + "&by=" + signer_.sign(word + " " + message);
   }
   return {303, {{"location", std::move(path)}}, {}};
-}
-
-rpc::HttpResponse Website::go_to(std::string path, const rpc::HttpResponse& outcome,
-                                 const std::string& well) const {
-  return outcome.status < 300 ? go_to(std::move(path), well, News::good)
-                              : go_to(std::move(path), detail_of(outcome));
 }
 
 }  // namespace lottery

@@ -38,6 +38,21 @@ bool is_key(std::string_view key) {
          std::ranges::all_of(key, [](char c) { return c > ' ' && c <= '~'; });
 }
 
+// The page that has the form which is sent to this address. Empty: no form is. A browser shows the
+// address of a form that was refused, and people come back to it.
+std::string page_of_form(const std::string& path) {
+  static const Fields pages{{"/sign-up", "/sign-in"},
+                            {"/sign-out", "/"},
+                            {"/sign-out-all", "/security"},
+                            {"/buy", "/"},
+                            {"/breaks", "/limits"}};
+  const std::string above = path.substr(0, path.rfind('/'));
+  const bool is_of_ticket =
+      above.starts_with("/purchases/") &&
+      (path.ends_with("/pay") || path.ends_with("/spend") || path.ends_with("/cancel"));
+  return is_of_ticket || above == "/security" || above == "/staff" ? above : field(pages, path);
+}
+
 }  // namespace
 
 bool is_foreign(const rpc::HttpRequest& request) {
@@ -69,15 +84,6 @@ std::string Website::login_cookie(const Visit& visit, const std::string& login) 
 
 std::string Website::token_for(const std::string& user) const {
   return signer_.sign("form " + user);
-}
-
-std::string Website::new_key() {
-  // Two statements, because compilers evaluate arguments in different orders.
-  const unsigned long long low = env_.random("site.key");
-  const unsigned long long high = env_.random("site.key");
-  char text[33];
-  std::snprintf(text, sizeof text, "%016llx%016llx", high, low);
-  return text;
 }
 
 void Website::begin(Visit& visit, rpc::HttpRequest request, rpc::HttpHandler api) const {
@@ -120,17 +126,18 @@ env::awaitable<bool> Website::recognise(Visit* visit) {
   co_return known.status == 200 || known.status == 401;
 }
 
-env::awaitable<void> Website::identify(rpc::HttpRequest* request, rpc::HttpHandler api) {
+env::awaitable<bool> Website::identify(rpc::HttpRequest* request, rpc::HttpHandler api) {
   request->headers.erase(std::string(kUserHeader));
   if (is_foreign(*request)) {
-    co_return;
+    co_return true;
   }
   Visit visit;
   begin(visit, *request, std::move(api));
-  co_await recognise(&visit);
+  const bool is_known = co_await recognise(&visit);
   if (!visit.user.empty()) {
     request->headers.emplace(kUserHeader, visit.user);
   }
+  co_return is_known;
 }
 
 void Website::on_sign_out(std::function<void(const std::string& user)> told) {
@@ -175,7 +182,8 @@ env::awaitable<rpc::HttpResponse> Website::answer(rpc::HttpRequest request, rpc:
   if (answered) {
     answered(response.status);
   }
-  co_return response;
+  const bool is_of_script = visit.request.headers.contains(kScriptHeader);
+  co_return is_of_script ? for_script(std::move(response)) : std::move(response);
 }
 
 Website::Response Website::serve(Visit* visit) {
@@ -274,7 +282,14 @@ Website::Response Website::get(Visit* visit) {
   }
   visit->fields = parse_form(std::string_view(visit->request.target)
                                  .substr(std::min(path.size() + 1, visit->request.target.size())));
+  if (std::string form_page = page_of_form(path); !form_page.empty()) {
+    co_return go_to(std::move(form_page));
+  }
   if (!visit->user.empty()) {
+    if (std::optional<rpc::HttpResponse> keyed = address_with_key(visit)) {
+      co_return std::move(*keyed);
+    }
+    co_await look_at_subjects(visit);
     visit->balance = co_await look(visit, "/v1/balance");
   }
   if (path == "/") {
@@ -286,29 +301,31 @@ Website::Response Website::get(Visit* visit) {
   }
   if (path == "/sign-in" || path == "/recover" || path == "/rules") {
     Json view{{"page", path == "/sign-in" ? "sign_in" : path.substr(1)},
-              {"numbers", number_in(field(visit->fields, "number")).substr(0, kDigits)}};
+              {"numbers", number_in(field(visit->fields, "number")).substr(0, kDigits)},
+              {"next", field(visit->fields, "next")}};
     co_return page(*visit, std::move(view));
   }
   static const std::map<std::string, Response (Website::*)(Visit*)> own_pages{
-      {"/account", &Website::account},
-      {"/several", &Website::several},
-      {"/basket", &Website::basket},
-      {"/limits", &Website::limits},
-      {"/welcome", &Website::welcome},
+      {"/account", &Website::account},   {"/several", &Website::several},
+      {"/basket", &Website::basket},     {"/limits", &Website::limits},
+      {"/security", &Website::security}, {"/welcome", &Website::welcome},
       {"/staff", &Website::staff}};
   const auto own = own_pages.find(path);
   const bool is_history = path.starts_with("/history/");
-  if (own == own_pages.end() && path != "/security" && !path.starts_with("/purchases/") &&
+  if (own == own_pages.end() && path != "/payouts" && !path.starts_with("/purchases/") &&
       !is_history) {
     co_return problem(*visit, 404, "There is nothing here");
   }
   if (visit->user.empty()) {
     // The sign-in may have ended between a payment and the page that announces it.
     const auto [message, news] = news_in(*visit);
-    co_return go_to("/sign-in", message, news);
+    const std::string wanted = with_parameter(path, "q", field(visit->fields, "q"));
+    co_return go_to(with_parameter("/sign-in", "next", wanted), message, news);
+  }
+  if (path == "/payouts") {
+    co_return visit->balance.is_object() ? payout_form(*visit) : busy(*visit);
   }
   Response showing = own != own_pages.end() ? (this->*own->second)(visit)
-                     : path == "/security"  ? security(visit)
                      : is_history           ? history(visit, path.substr(9))
                                             : purchase(visit, path.substr(11));
   co_return co_await std::move(showing);
@@ -330,6 +347,7 @@ Website::Response Website::post(Visit* visit) {
   const std::string path(path_of(visit->request));
   const bool has_signed_out = path == "/sign-out" && visit->user.empty();  // so his token is old
   visit->fields = parse_form(visit->request.body);
+  visit->key = field(visit->fields, "key").substr(0, kKey_bytes);
   if (is_foreign(visit->request) ||
       (!has_signed_out && field(visit->fields, "token") != token_for(visit->user))) {
     co_return problem(*visit, 403, "This form is out of date. Please open the page again");

@@ -10,7 +10,8 @@
 //   POST /buy                    reserve a ticket, then GET /purchases/{id}
 //   GET  /several                POST /several reserves up to ten, then GET /basket; POST /basket
 //   POST /purchases/{id}/pay     also /spend and /cancel
-//   GET  /account                balance, tickets, payments; POST /payouts
+//   GET  /account                balance, tickets, payments
+//   GET  /payouts                POST /payouts
 //   GET  /history/{earlier}      earlier tickets and payments
 //   GET  /draws/{id}             the public record of a draw
 //   GET  /staff                  the back office; POST /staff/{deed}
@@ -21,16 +22,18 @@
 //   GET  /v1/calendar            which draws there are: `next` closes next, and one every
 //   `every_us`
 //
-// Each form carries an idempotency key, so pressing a button twice, or sending the form again, asks
-// for the same thing. Its token shows that the form is ours.
+// A form's token shows that it is ours. form_keys.cc says why a form counts once, however often it
+// is sent.
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "system/crypto/signer.h"
 #include "system/lottery/accounts/registry.h"
 #include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/correction_messages.h"
 #include "system/lottery/web/allowance.h"
 #include "system/lottery/web/forms.h"
 #include "system/lottery/web/front.h"
@@ -40,6 +43,10 @@
 #include "system/script/script.h"
 
 namespace lottery {
+
+// Says that the page's script has sent the form. It gets a redirect as 200, or as 400 if the form
+// was refused.
+inline constexpr std::string_view kScriptHeader = "x-from-script";
 
 struct WebsiteOptions {
   std::string secret;  // signs forms and names cookies; the same for all edges
@@ -63,7 +70,7 @@ class Website final : public Front {
   Website(env::Env& env, WebsiteOptions options, std::shared_ptr<Registry> registry);
 
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request, rpc::HttpHandler api) override;
-  env::awaitable<void> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override;
+  env::awaitable<bool> identify(rpc::HttpRequest* request, rpc::HttpHandler api) override;
   void on_sign_out(std::function<void(const std::string& user)> told) override;
 
  private:
@@ -84,7 +91,6 @@ class Website final : public Front {
                             std::int64_t seconds = 0);
   std::string login_cookie(const Visit& visit, const std::string& login) const;
   std::string token_for(const std::string& user) const;
-  std::string new_key();
 
   static Response call_api(Visit* visit, rpc::HttpRequest request);
   // Asks the API in the name of the visitor.
@@ -118,13 +124,14 @@ class Website final : public Front {
   Response ask_registry(Visit* visit, std::string_view deed);
   Response sign_in(Visit* visit, std::string deed);
   Response sign_out(Visit* visit, std::string deed);
-  Response security(Visit* visit, std::string message = {});
+  Response security(Visit* visit);
   Response secure(Visit* visit, std::string deed);
   Response limits(Visit* visit);
   Response restrain(Visit* visit, std::string path);
   // staff_pages.cc
   Response staff(Visit* visit);
   Response staff_act(Visit* visit, std::string deed);
+  Response confirm_correction(Visit* visit, CorrectBalance correction);
   // orders.cc
   Response reserve(Visit* visit, std::string number, std::string key);
   Response buy_several(Visit* visit);
@@ -132,9 +139,21 @@ class Website final : public Front {
   Response buy(Visit* visit);
   Response act(Visit* visit, std::string path);
   Response pay_out(Visit* visit);
-  rpc::HttpResponse payout_again(const Visit& visit, const std::string& message);
+  rpc::HttpResponse payout_form(const Visit& visit);
   // The provider's page on which the purchase waits to be paid; empty: there is none now.
   env::awaitable<std::string> where_to_pay(Visit* visit, std::string purchase);
+  // form_keys.cc
+  std::string new_key();
+  // The page at the same address with a key in it; null: this one has a key, or needs none.
+  std::optional<rpc::HttpResponse> address_with_key(Visit* visit);
+  // For the page that shows the form again.
+  void note_refusal(Visit* visit, const rpc::HttpResponse& outcome) const;
+  // Offers to send the same form again. `so_far`: sentences about what is known to be done.
+  rpc::HttpResponse no_answer(const Visit& visit, const std::string& so_far = {});
+  static rpc::HttpResponse for_script(rpc::HttpResponse response);
+
+  // Reads what the parameter `about` names, so that a message is shown only while it is true.
+  env::awaitable<void> look_at_subjects(Visit* visit);
   // Renders `view`, which gets what every page needs.
   rpc::HttpResponse page(const Visit& visit, rpc::Json view, int status = 200);
   rpc::HttpResponse problem(const Visit& visit, int status, std::string title);
@@ -146,9 +165,6 @@ class Website final : public Front {
   std::pair<std::string, News> news_in(const Visit& visit) const;
   rpc::HttpResponse go_to(std::string path, const std::string& message = {},
                           News news = News::bad) const;
-  // Says `well` if the API has done it, and else why not.
-  rpc::HttpResponse go_to(std::string path, const rpc::HttpResponse& outcome,
-                          const std::string& well) const;
 
   env::Env& env_;
   const WebsiteOptions options_;

@@ -1,6 +1,7 @@
 #include "system/serve/backup/reconcile.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <deque>
 #include <map>
@@ -66,6 +67,9 @@ class Reconciler {
       waiting_.emplace_front(lottery::SessionPut{nobody_, format, 1, ""});
     }
     std::ranges::move(strays_, std::back_inserter(waiting_));
+    if (ledger_.provider(0).since_us != 0) {
+      note_time();
+    }
     waiting_.emplace_back(lottery::MarkRestored{});
     while (!waiting_.empty()) {
       apply(next_entry(), store);
@@ -84,6 +88,15 @@ class Reconciler {
                          replies[i].body);
       }
     }
+  }
+
+  // The confirmation compares it with the provider's payments.
+  void note_time() {
+    const std::string id(lottery::kRestoreTimeNote);
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    waiting_.emplace_back(lottery::SessionPut{
+        nobody_, id, ledger_.session(id).value_or(lottery::SessionView()).version + 1,
+        std::to_string(now / std::chrono::microseconds(1))});
   }
 
   // The rule or the break that the backup has may have ended before the bank was asked. So it is

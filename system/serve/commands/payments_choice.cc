@@ -57,7 +57,6 @@ void PaymentsChoice::add_to(CLI::App& serve) {
 
 serve::Payments PaymentsChoice::read(bool runs_app, const std::string& own_address) const {
   serve::Payments payments;
-  payments.keeps_play_money = keeps_play_money;
   payments.provider = origin_in("--payments", url);
   if (!payments.provider.is_secure && !payments.provider.is_loopback()) {
     throw serve::StartError("--payments: the key would travel to " + url +
@@ -79,6 +78,8 @@ serve::Payments PaymentsChoice::read(bool runs_app, const std::string& own_addre
     throw serve::StartError("--payments: an app server needs --payments-key-file");
   }
   serve::read_payment_keys(key_file, options);
+  options.key = {.is_live = options.api_key.find("_live_") == 2,
+                 .keeps_play_money = keeps_play_money};
   if (website.empty() && own_address.empty()) {
     throw serve::StartError(
         "--payments: expected --public-url, the address to which buyers come back");

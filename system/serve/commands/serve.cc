@@ -12,6 +12,7 @@
 #include "system/input/say.h"
 #include "system/lottery/ledger/bootstrap_guard.h"
 #include "system/lottery/ledger/format_waits.h"
+#include "system/lottery/payments/live_key.h"
 #include "system/lottery/payments/payment_provider.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/events.h"
@@ -111,6 +112,10 @@ serve::HouseOptions options_of(const ServeChoice& choice) {
         runs_role(options, lottery::Role::app) || runs_role(options, lottery::Role::provider);
     const bool is_reached = !options.plan && !options.certificate;
     options.payments = choice.payments.read(runs_app, is_reached ? "http://" + choice.listen : "");
+    if (options.payments->options.key.value_or(lottery::KeyTerms()).is_live &&
+        !options.uses_quicknet && runs_role(options, lottery::Role::backoffice)) {
+      throw serve::StartError(lottery::kNeedsPublicBeacon);
+    }
   }
   return options;
 }

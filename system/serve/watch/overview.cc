@@ -115,8 +115,7 @@ env::awaitable<void> look_closer(env::Env* env, const std::vector<lottery::Site>
   using enum lottery::Role;
   std::vector<std::string> apps;
   for (const lottery::Site& site : *sites) {
-    if (!site.spare &&
-        (site.role == app || site.role == bank || site.role == auditor || site.role == beacon)) {
+    if (!site.spare && site.role != ledger && site.role != edge) {  // look_around() has those
       const bool answers = co_await is_listening(env, site.name);
       overview->services.push_back(
           {site.name, std::string(lottery::traits_of(site.role).name), answers});

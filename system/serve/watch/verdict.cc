@@ -27,6 +27,11 @@ void judge_ledger(const Overview& overview, std::vector<Problem>& problems) {
     problems.push_back({"sales_stopped", "Sales were stopped by " + overview.sales_stopped + ".",
                         "A manager can resume them in the back office.", true});
   }
+  if (std::ranges::any_of(overview.figures, &lottery::FiguresView::lacks_verified_users)) {
+    problems.push_back(
+        {"nobody_verified", "Only verified customers may buy, and nobody is verified.",
+         "Staff can verify customers in the back office, and a manager can lift the rule.", true});
+  }
   if (overview.restored_us != 0) {
     problems.push_back(
         {"restored", "The ledger was restored from a backup, and nobody has confirmed that.",
@@ -53,6 +58,13 @@ void judge_ledger(const Overview& overview, std::vector<Problem>& problems) {
   }
 }
 
+// Of all servers with this role.
+std::string effect_of_losing(const std::string& role) {
+  return role == "backoffice"                    ? ", so no draws are opened, and sales will end"
+         : role == "auditor" || role == "beacon" ? ", so no numbers are drawn"
+                                                 : ", so no spare app servers are started";
+}
+
 void judge_others(const Overview& overview, std::vector<Problem>& problems) {
   const auto has = [&](const char* role, bool must_answer) {
     return std::ranges::any_of(overview.services, [&](const ServiceStatus& each) {
@@ -74,8 +86,11 @@ void judge_others(const Overview& overview, std::vector<Problem>& problems) {
       problems.push_back({"server_missing", "The app server " + service.name + " is down.",
                           kStartIt, !has("app", true)});
     } else {
-      problems.push_back({"server_missing",
-                          "The " + service.role + " is down, so no numbers are drawn.", kStartIt});
+      problems.push_back(
+          {"server_missing",
+           "The server " + service.name + " is down" +
+               (has(service.role.c_str(), true) ? "" : effect_of_losing(service.role)) + ".",
+           kStartIt});
     }
   }
   for (const EdgeStatus& edge : overview.edges) {

@@ -3,6 +3,10 @@
 #include <algorithm>
 
 #include "system/lottery/protocol/player_events.h"
+#include "system/lottery/simulated/client/page.h"
+#include "system/lottery/web/website.h"
+#include "system/probe/probe.h"
+#include "system/rpc/codec.h"
 
 namespace lottery {
 
@@ -17,11 +21,12 @@ rpc::HttpRequest request_of(const HeardForm& form) {
 env::awaitable<void> Browser::exchange(rpc::HttpRequest request) {
   constexpr env::Duration kPagePatience = std::chrono::seconds(20);
   request.headers.emplace("accept", "text/html");
-  request.headers.emplace("x-forwarded-for", address_);
+  request.headers.emplace("x-forwarded-for", own_ip_);
   for (const auto& [name, value] : cookies_) {
     request.headers["cookie"].append(name).append("=").append(value).append("; ");
   }
   path_ = request.target.substr(0, request.target.find('?'));
+  address_ = request.target;
   const PlayerAsked asked{user_, request.method, path_};
   env_->emit(asked);
   rpc::HttpClient client(*env_, edges_.at(env_->random("player") % edges_.size()));
@@ -44,6 +49,33 @@ env::awaitable<void> Browser::browse(rpc::HttpRequest request) {
     co_await exchange(std::move(request));
     request = {"GET", response_.header("location"), {}, {}};
   } while (status() == 303 && request.target.starts_with('/'));
+}
+
+env::awaitable<void> Browser::submit_by_script(rpc::HttpRequest request) {
+  PageScript& model = PageScript::shared();
+  const std::int64_t page = model.open({});
+  const auto last_effect = [&](const char* type, std::string text) {
+    const auto random = static_cast<std::int64_t>(env_->random("player") >> 32U);
+    return model.step(page, {type, 0, random, std::move(text)}).effects.back();
+  };
+  request.headers.emplace(kScriptHeader, "1");
+  const std::string key = request.target;
+  PageEffect next = last_effect("pressed", rpc::encode(PageWish{"form", key}));
+  while (next.type == "request") {
+    co_await exchange(request);
+    next = last_effect("form_answered",
+                       rpc::encode(PageAnswer{key, status(), false, hears("You are in line")}));
+    if (next.type != "finished") {
+      probe::hit<"player.script_sent_a_form_again">();
+      const std::chrono::milliseconds pause(next.type == "line" ? 2000 : next.offset);
+      co_await env::sleep_for(*env_, pause);
+      next = last_effect("go_on", key);
+    }
+  }
+  model.close(page);
+  if (const std::string location = response_.header("location"); location.starts_with('/')) {
+    co_await open(location);
+  }
 }
 
 env::awaitable<void> Browser::open(std::string_view target) {
@@ -80,6 +112,10 @@ std::vector<std::string> Browser::links(std::string_view begin) const {
 }
 
 std::string Browser::message() const {
+  if (const std::size_t at = page_.text.find("Alert: "); at != std::string::npos) {
+    const std::string alert = page_.text.substr(page_.text.find(' ', at) + 1);
+    return alert.substr(0, alert.find('\n'));
+  }
   const std::string location = response_.header("location");
   const Fields query = parse_form(location.substr(location.find('?') + 1));
   return field(query, "said") + field(query, "told");

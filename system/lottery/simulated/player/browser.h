@@ -1,4 +1,4 @@
-// A browser without scripts: its cookies, and the page that it shows. A copy of it is a second
+// A browser: its cookies, and the page that it shows. A copy of it is a second
 // browser with the same cookies.
 #pragma once
 
@@ -26,6 +26,8 @@ class Browser {
   // The same, following redirects within the website.
   env::awaitable<void> browse(rpc::HttpRequest request);
   env::awaitable<void> open(std::string_view target);
+  // Sends a form as the page's script does: page_model.js decides whether to send it again.
+  env::awaitable<void> submit_by_script(rpc::HttpRequest request);
   // Opens the page and sends its form, if it has one with this action. Follows no redirect.
   env::awaitable<void> submit_at(const char* target, const char* action, Fields typed);
 
@@ -35,11 +37,12 @@ class Browser {
   const rpc::HttpResponse& response() const { return response_; }
   int status() const { return response_.status; }  // 0: there was no answer
   const std::string& path() const { return path_; }
+  const std::string& address() const { return address_; }  // with its query
   const HeardPage& page() const { return page_; }
   bool hears(std::string_view words) const { return page_.text.find(words) != std::string::npos; }
   // The targets of the page's links that begin so.
   std::vector<std::string> links(std::string_view begin) const;
-  // What the page to which the response leads will say first.
+  // What the page to which the response leads will say first, or the alert of this page.
   std::string message() const;
   // The cookie of its sign-in; empty: it has none.
   std::string login() const;
@@ -49,9 +52,10 @@ class Browser {
   std::string user_;
   std::vector<env::Endpoint> edges_;
   // Simulated connections tell no address, so it says what a proxy would.
-  std::string address_ = "192.0.2." + std::to_string(env_->random("player") % 250);
+  std::string own_ip_ = "192.0.2." + std::to_string(env_->random("player") % 250);
   Fields cookies_;
   std::string path_;
+  std::string address_;
   rpc::HttpResponse response_;
   HeardPage page_;
 };

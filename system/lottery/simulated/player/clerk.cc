@@ -106,6 +106,11 @@ env::awaitable<void> Clerk::send(HeardForm form) {
   env_.emit(asked);
   rpc::HttpRequest request = request_of(form);
   co_await browser_.exchange(std::move(request));
+  if (const std::optional<HeardForm> confirmation = browser_.form(form.action);
+      confirmation && browser_.hears("New balance")) {
+    request = request_of(*confirmation);
+    co_await browser_.exchange(std::move(request));
+  }
   const ClerkAnswered answered{name_,
                                browser_.hears("Give this code to") ? "Done" : browser_.message()};
   env_.emit(answered);

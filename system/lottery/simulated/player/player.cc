@@ -103,8 +103,8 @@ env::awaitable<void> Player::pay() {
 }
 
 env::awaitable<void> Player::pay_at_provider() {
-  std::string url = browser_.status() == 303 ? browser_.response().header("location")
-                                             : browser_.links("http").at(0);
+  std::string url = browser_.page().text.empty() ? browser_.response().header("location")
+                                                 : browser_.links("http").at(0);
   co_await pause(2000);
   if (one_of(5) != 0) {
     probe::hit<"player.paid_at_the_provider">();
@@ -147,7 +147,7 @@ env::awaitable<void> Player::wait_for_results() {
 
 // Mostly a part of the balance, so that a second payout would not be refused.
 env::awaitable<void> Player::collect() {
-  co_await open("/account");
+  co_await open("/payouts");
   Fields typed{{"account", "acct_" + options_.user}, {"password", kPassword}};
   if (one_of(4) != 0) {
     typed["amount"] = one_of(2) == 0 ? "0.75" : "\u20ac 0,75";
@@ -172,16 +172,36 @@ env::awaitable<void> Player::submit(std::optional<HeardForm> form) {
   std::string key = field(form->fields, "key");
   const PlayerOrdered ordered{options_.user, request.target, request.body};
   env_.emit(ordered);
+  const std::string address = browser_.address();
+  const bool has_key_in_address = address.find("form=") != std::string::npos;
   if (resends()) {
     co_await read(request, key);
     probe::hit<"player.resent_a_form">();
   }
-  co_await read(std::move(request), std::move(key));
+  co_await read(request, key);
+  if (has_key_in_address && one_of(2) == 0) {
+    co_await go_back_and_press(address, std::move(*form));
+  }
+}
+
+// The browser loads the page again, and fills in what was typed.
+env::awaitable<void> Player::go_back_and_press(std::string address, HeardForm form) {
+  co_await open(address);
+  const std::optional<HeardForm> shown = browser_.form(form.action);
+  if (shown && field(shown->fields, "draw") == field(form.fields, "draw")) {
+    probe::hit<"player.went_back_and_pressed_again">();
+    std::string key = form.fields["key"] = field(shown->fields, "key");
+    rpc::HttpRequest request = request_of(form);
+    co_await read(std::move(request), std::move(key));
+  }
 }
 
 env::awaitable<void> Player::read(rpc::HttpRequest request, std::string key) {
   const std::string order = request.method == "POST" ? request.target : "";
-  co_await browser_.browse(std::move(request));
+  env::awaitable<void> loading = has_scripts_ && !order.empty()
+                                     ? browser_.submit_by_script(std::move(request))
+                                     : browser_.browse(std::move(request));
+  co_await std::move(loading);
   if ((!browser_.login().empty() && browser_.hears("[/sign-in]")) ||
       browser_.hears("This form is out of date")) {
     probe::hit<"player.had_to_sign_in_again">();

@@ -4,8 +4,9 @@
 // have their balance paid out, and may take a break. Some numbers are everybody's favourites, and
 // sell out. The host's random numbers decide what they do.
 //
-// They may send an order's form a second time, as a browser's "back" and "reload" do, whether or
-// not it was answered. Otherwise the next page tells them what came of a form whose answer is lost.
+// They may send an order's form a second time, as a browser's "reload" does, or go back and press
+// the button again. Half of them have the page's script, which sends a form until it has an
+// outcome.
 #pragma once
 
 #include <optional>
@@ -35,11 +36,13 @@ class Player : public Person {
   env::awaitable<void> open(std::string_view path);
   // Does nothing without a form.
   env::awaitable<void> submit(std::optional<HeardForm> form);
+  env::awaitable<void> go_back_and_press(std::string address, HeardForm form);
   // Tells the properties which page has come. Signs in again if the sign-in has run out.
   env::awaitable<void> read(rpc::HttpRequest request, std::string key);
   std::string favourite();
 
   Browser browser_ = start_browser(options_.user);
+  const bool has_scripts_ = one_of(2) == 0;
 };
 
 }  // namespace lottery
