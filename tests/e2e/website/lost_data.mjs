@@ -17,8 +17,8 @@ async function start(t, data, ...options) {
   return lottery;
 }
 
-async function providerOptions(t, name) {
-  const bank = await startBank(['--day', '1', '--funds', '100000000', '--report', '--data', `data/${name}-provider`]);
+async function providerOptions(t, name, ...more) {
+  const bank = await startBank(['--day', '1', '--funds', '100000000', '--report', '--data', `data/${name}-provider`, ...more]);
   t.after(async () => assert.equal((await bank.stop()).code, 0));
   writeFileSync(`data/${name}-keys`, 'sk_test_1\nwhsec_test\n');
   return { bank, options: ['--payments', bank.url, '--payments-key-file', `data/${name}-keys`, '--reconcile-every', '1'] };
@@ -33,7 +33,7 @@ async function loseAPayout(t, name, card, ...options) {
   await succeed('backup', `data/${name}-backup`, '--data', `data/${name}`);
   await ada.buy(card);
   await ada.withdraw('5.00');
-  await ada.awaitWords('Paid out to acct_1');
+  await ada.awaitWords('to acct_1</span>');
   await lottery.stop();
 }
 
@@ -79,6 +79,32 @@ describe('a restore', { concurrency: true }, () => {
     assert.equal(refunds.data.length, 1);
     await lottery.stop();
     assert.equal((await run('audit', 'data/stripe-again')).status, 6);  // the provider's records are not named
+  });
+
+  test('is not confirmed beside the original, although that sells nothing meanwhile', async (t) => {
+    const port = await freePort();
+    const { bank, options } = await providerOptions(t, 'trial', '--events', `http://127.0.0.1:${port}/v1/payment-events`);
+    const startOriginal = async (data) => {
+      const lottery = await startLottery(data, seldom_s, ['--password-memory', '1', ...options], {}, port);
+      t.after(() => lottery.signal('SIGKILL'));
+      return lottery;
+    };
+    const refunds = async () => (await (await fetch(`${bank.url}/v1/refunds`, { headers: { authorization: 'Bearer sk_test_1' } })).json()).data.length;
+    const original = await startOriginal('data/trial');
+    const ada = await customerOf(original, 'ada');
+    await ada.buy('pm_card_visa');
+    await succeed('backup', 'data/trial-backup', '--data', 'data/trial');
+    await ada.buy('pm_card_visa');
+    await succeed('restore', 'data/trial-backup', '--data', 'data/trial-copy');
+    const copy = await start(t, 'data/trial-copy', ...options);
+    assert.match((await confirm('data/trial-copy')).stderr, /The original lottery has been running/);
+    assert.equal(await refunds(), 0);
+    // After a real loss the provider's events reach the copy itself.
+    await Promise.all([original.stop(), copy.stop()]);
+    await succeed('restore', 'data/trial-backup', '--data', 'data/trial-again');
+    await startOriginal('data/trial-again');
+    assert.equal((await confirm('data/trial-again')).status, 0);
+    assert.equal(await refunds(), 1);
   });
 
   test('keeps later self-exclusions and passwords, and the currency', async (t) => {

@@ -46,9 +46,9 @@ export async function startLottery(folder, drawEvery_s, options = [], env = {}, 
     url: `http://${address}`,
     signal: (name) => program.kill(name),
     // Resolves to the exit code.
-    stop: () => new Promise((resolve) => {
+    stop: (signal = 'SIGTERM') => new Promise((resolve) => {
       program.on('exit', resolve);
-      program.kill('SIGTERM');
+      program.kill(signal);
     }),
   };
 }
@@ -186,6 +186,12 @@ export async function choose(page, number) {
 export async function reserve(page, number) {
   await (await choose(page, number)).click();
   await page.waitForSelector('text=Reserved for you');
+}
+
+// A new page ignores its buttons for a second. Where scripts are off, Playwright cannot wait for that by itself.
+export async function pay(page) {
+  await soon(() => page.evaluate(() => !document.getAnimations().some((each) => each.animationName === 'arrive')));
+  await page.click('button:has-text("Pay €2.00")');
 }
 
 export async function buy(page, number) {

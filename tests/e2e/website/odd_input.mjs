@@ -254,7 +254,7 @@ describe('odd input', { concurrency: 8 }, () => {
     await times(4, (i) => [sue, sam][i % 2].act('refund', { id }));
     assert.equal(await soon(async () => (await user.read('balance')).balance), 200);
     assert.ok((await user.send('/limits', '/breaks', { days: 1, sure: 'on' })).good);
-    const forms = await times(3, () => user.form('/account', '/payouts'));
+    const forms = await times(3, () => user.form('/payouts'));
     const answers = await times(3, (i) => user.post('/payouts', { ...forms[i], amount: '2,00', account: MARKUP, password }));
     assert.equal(answers.filter(({ good }) => good).length, 1);
   });

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { drawproof, freePort, newClock, newPerson, reserve, seldom_s, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
+import { drawproof, freePort, newClock, newPerson, pay, reserve, seldom_s, soon, startBank, startBrowser, startLottery } from './lottery.mjs';
+import { prepareAct, staffMember } from './phone.mjs';
 import { turnFactorOn } from './security.mjs';
 
 const folder = 'data/provider';
@@ -44,7 +45,7 @@ async function goToPay(page, number) {
   await reserve(page, number);
   const purchase = page.url().split('/').at(-1);
   await page.screenshot({ path: 'provider-reserved.png', fullPage: true });
-  await page.click('button:has-text("Pay €2.00")');
+  await pay(page);
   await page.waitForURL(`${bank.url}/pay/*`);
   return purchase;
 }
@@ -103,6 +104,7 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
   const payOut = async () => {
     await page.goto('/account');
     assert.equal(await page.textContent('.balance'), '€2.00');
+    await page.click('a:text-is("Pay out")');
     await page.fill('#iban', 'acct_mine');
     await page.fill('#payout-password', 'correct horse battery');
     await page.click('button:has-text("Pay out")');
@@ -122,13 +124,30 @@ test('staff follow the money and refund it; a refund that fails, a dispute, and 
   await isRefused('mark', { customer: name, mark: 'verified', value: 'yes' });
   assert.match(staff('decide', dispute), /Decided by sue: a test/);
   await payOut();
-  await page.waitForSelector('text=Paid out to acct_');
+  await page.waitForSelector('.history .paid_out:has-text("acct_mine")');
   const { rows } = await (await page.request.get('/v1/history')).json();
   await isRefused('return', { payout: JSON.parse(rows.find((row) => row.kind === 'paid_out').payload).payout });
   assert.match(staff(), /Nothing waits for staff/);
   assert.match(staff('refund', 'p1.99'), /does not know p1.99/);
   await page.goto(bank.url);
   await page.screenshot({ path: 'provider-overview.png', fullPage: true });
+});
+
+test('a stop of sales ends a payment that has begun', async () => {
+  const { page } = await newPerson(browser, lottery);
+  const purchase = await goToPay(page, '555555');
+  const manager = await staffMember(browser, { ...lottery, data: folder }, 'manager');
+  const press = async (words) => {
+    await (await prepareAct(manager.page, '', words)).click();
+    await manager.page.waitForSelector('.message.good');
+  };
+  await press('Stop sales');
+  await soon(() => /CANCELLED|FAILED/.test(staff('show', purchase)), 30000);
+  await payWith(page, 'one that works');
+  await page.waitForSelector('text=This payment has expired');
+  await page.click('text=Back to the shop');
+  await page.waitForSelector('text=Sales are stopped');
+  await press('Resume sales');
 });
 
 // The last test, because it leaves the lottery's clock ahead, and codes of a second factor no longer fit.

@@ -55,7 +55,7 @@ describe('a player', { concurrency: true }, () => {
   test('needs the password for a new destination only', async () => {
     const ada = await customerOf(lottery, 'winner');
     await succeed('payments', 'correct', 'gift', '--customer', 'winner', '--amount', '90', '--data', data, ...signed);
-    const withdraw = (account, secret) => ada.send('/account', '/payouts', { amount: '€20', account, password: secret });
+    const withdraw = (account, secret) => ada.send('/payouts', '/payouts', { amount: '€20', account, password: secret });
     assert.match((await withdraw('mine', '')).html, /needs your password.*value="€20".*value="mine"/);
     assert.match((await withdraw('mine', 'a guess')).said, /do not fit/);
     assert.ok((await withdraw('mine', password)).good);

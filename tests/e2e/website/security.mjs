@@ -14,7 +14,9 @@ export function codeOf(key, later = 0) {
 
 export async function send(page, fields, button) {
   for (const [id, value] of Object.entries(fields)) { await page.fill(`#${id}`, value); }
-  await Promise.all([page.waitForEvent('load'), page.click(`main button:text-is("${button}")`)]);
+  await page.evaluate(() => { document.querySelector('main').dataset.old = ''; });
+  await page.click(`main button:text-is("${button}")`);
+  await page.waitForSelector('main:not([data-old])');
 }
 
 export async function turnFactorOn(page) {

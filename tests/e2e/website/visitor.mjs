@@ -19,7 +19,7 @@ export async function succeed(...words) {
 
 export const unescaped = (html) => html.replace(/&(lt|gt|quot|#39|amp);/g, (_, name) => ({ lt: '<', gt: '>', quot: '"', '#39': "'", amp: '&' })[name]);
 
-// A browser without scripts. It keeps its cookies, and follows no redirect.
+// A browser without scripts. It keeps its cookies, and follows no redirect to another page.
 export function visitorOf(site) {
   const cookies = new Map();
   const ask = async (path, body, headers = {}) => {
@@ -30,6 +30,7 @@ export function visitorOf(site) {
     const next = new URL(answer.headers.get('location') ?? '/', site.url);
     const good = next.searchParams.get('told');
     const said = good ?? next.searchParams.get('said') ?? unescaped(html.match(/role="alert">([^<]*)/)?.[1] ?? '');
+    if (!body && next.searchParams.has('form')) { return ask(next.pathname + next.search); }  // the same page, with its key
     return { status: answer.status, html, path: next.pathname, good, said };
   };
   // The hidden fields of the first form on the page that has this action.
@@ -72,7 +73,7 @@ export async function customerOf(site, name, secret = password) {
   };
   user.awaitState = (purchase, state) => soon(async () => (await user.read(`purchases/${purchase}`)).state === state);
   user.balance = async () => (await user.read('balance')).balance;
-  user.withdraw = (amount, account = 'acct_1') => user.send('/account', '/payouts', { amount, account, password: secret });
+  user.withdraw = (amount, account = 'acct_1') => user.send('/payouts', '/payouts', { amount, account, password: secret });
   user.awaitWords = (words) => soon(async () => (await user.get('/account')).html.includes(words));
   return user;
 }

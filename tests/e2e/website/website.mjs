@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { disturb } from './hostile.mjs';
-import { buy, choose, newPerson, reserve, seldom_s, soon, soundPage, startBrowser, startLottery, startLotteryWithDraws } from './lottery.mjs';
+import { buy, choose, newPerson, pay, reserve, seldom_s, soon, soundPage, startBrowser, startLottery, startLotteryWithDraws } from './lottery.mjs';
 
 const copies = 5;  // of each number
 let lottery;  // whose draws stay open while the tests last
@@ -21,7 +21,7 @@ after(async () => {
 
 // What came of an order for a number that may be sold out.
 async function outcomeOf(page) {
-  const seen = page.locator('.purchase, details .status:text-matches(".{20}")').first();
+  const seen = page.locator('.purchase, .message[role=alert]').first();
   await seen.waitFor();
   return await page.locator('.purchase').count() ? 'got it' : 'refused';
 }
@@ -31,7 +31,7 @@ function keysOf(page, operation) {
   const keys = [];
   page.on('request', (request) => {
     if (request.method() === 'POST' && request.url().endsWith(operation)) {
-      keys.push(request.headers()['idempotency-key']);
+      keys.push(new URLSearchParams(request.postData()).get('key'));
     }
   });
   return keys;
@@ -134,6 +134,7 @@ test('two people see the numbers and the prize without touching anything', async
   await winner.page.click('text=/^Pay from your balance/');
   await winner.page.waitForSelector('text=It is paid');
   await winner.page.goto('/account');
+  await winner.page.click('a:text-is("Pay out")');
   await winner.page.fill('#payout-password', 'correct horse battery');
   await winner.page.click('button:has-text("Pay out")');
   await winner.page.waitForSelector('.history .paid_out');
@@ -159,8 +160,8 @@ test('everything works without JavaScript, and a form that is sent twice counts 
   await page.waitForSelector('text=Reserved for you');
   const reserved = page.url();
   const again = await context.request.post('/buy', { form });
-  assert.equal(again.url(), reserved);
-  await page.click('button:has-text("Pay €2.00")');
+  assert.equal(again.url().split('?')[0], reserved);
+  await pay(page);
   await page.waitForSelector('text=It is paid');
 });
 

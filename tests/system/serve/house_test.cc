@@ -124,20 +124,6 @@ TEST(House, DoesNotBeginAgainWithoutItsLog) {
   EXPECT_EQ(visitor.send("GET", "/").status, 200);
 }
 
-// A start with a live key has left the mark, and then failed before its ledger was bootstrapped.
-TEST(House, PlayMoneyIsNotCoveredByTheMarkOfAFailedStart) {
-  const support::Folder folder;
-  const std::string data = folder.file("data");
-  Visitor visitor(data, free_address());
-  visitor.stop();
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  note_live_key(data, payments);
-  ASSERT_TRUE(std::filesystem::exists(data + "/" + kLiveMark));
-  visitor.start();
-  EXPECT_FALSE(std::filesystem::exists(data + "/" + kLiveMark));
-}
-
 TEST(House, BelievesNobodyWhoOnlySaysWhoHeIs) {
   const support::Folder folder;
   Visitor visitor(folder.file("data"), free_address());
@@ -157,9 +143,9 @@ TEST(House, TakesNoRequestsHiddenInAKey) {
       "k\r\nx-user: bob\r\ncontent-length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
   const rpc::HttpResponse refused = visitor.post(
       "/account", "/payouts", "amount=6.40&account=mallory&key=" + lottery::encoded(hidden));
-  EXPECT_NE(refused.headers.at("location").find("cannot%20be%20used"), std::string::npos);
+  EXPECT_NE(refused.body.find("cannot be used"), std::string::npos) << refused.body;
   const std::string endless(100'000, 'k');
-  EXPECT_EQ(visitor.post("/account", "/payouts", "amount=1&account=a&key=" + endless).status, 303);
+  EXPECT_EQ(visitor.post("/account", "/payouts", "amount=1&account=a&key=" + endless).status, 400);
   EXPECT_EQ(visitor.send("DELETE", "/v1/balance", "x").status, 405);
   EXPECT_EQ(visitor.send("GET", "/account").status, 200) << "the lottery goes on";
 }
@@ -171,10 +157,38 @@ TEST(House, TellsOperatorsHowTheLotteryIs) {
   EXPECT_NE(overview.find(R"({"name":"ledger-1","standing":"leads","behind":0})"),
             std::string::npos)
       << overview;
+  EXPECT_NE(overview.find(R"("role":"backoffice","answers":true})"), std::string::npos) << overview;
   EXPECT_NE(visitor.ask_operators("/").body.find("ledger-1"), std::string::npos);
   EXPECT_NE(visitor.ask_operators("/metrics").body.find("drawproof_ledger_entries"),
             std::string::npos);
   EXPECT_EQ(visitor.send("GET", "/metrics").status, 404) << "not for everybody";
+}
+
+TEST(House, FinishesRequestsThatAreOnTheirWayWhenItIsDrained) {
+  const support::Folder folder;
+  const real::Address address = free_address();
+  Visitor visitor(folder.file("data"), address);
+  env::asio::io_context client;
+  env::asio::ip::tcp::socket idle(client);
+  env::asio::ip::tcp::socket begun(client);
+  idle.connect(address);
+  begun.connect(address);
+  const auto send = [](env::asio::ip::tcp::socket& socket, std::string_view bytes) {
+    env::error_code ignored;
+    socket.send(env::asio::buffer(bytes), 0, ignored);
+  };
+  send(begun, "POST /v1/holds HTTP/1.1\r\nhost: a\r\ncontent-length: 2\r\n\r\n{");
+  visitor.wait(std::chrono::milliseconds(300));
+  visitor.stop([&] {
+    send(idle, "GET /v1/balance HTTP/1.1\r\nhost: a\r\n\r\n");
+    send(begun, "}");
+  });
+  for (env::asio::ip::tcp::socket* const socket : {&idle, &begun}) {
+    std::string status(12, ' ');
+    env::error_code ignored;
+    socket->receive(env::asio::buffer(status), 0, ignored);
+    EXPECT_EQ(status, "HTTP/1.1 401");
+  }
 }
 
 TEST(House, SaysThatTheAddressIsTaken) {

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <filesystem>
 #include <fstream>
 
 #include "system/lottery/protocol/entry_codec.h"
@@ -49,30 +48,6 @@ TEST(PaymentKeys, AWrongFileIsNamedAndItsKeysAreNot) {
   }
 }
 
-TEST(PaymentKeys, ALiveOneIsRefusedWhereThereIsPlayMoney) {
-  const support::Folder folder;
-  const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  store::Database({data + "/books.db", ""})
-      .execute("CREATE TABLE outbox(a); INSERT INTO outbox VALUES (1)");
-  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
-  for (const bool keeps : {true, false}) {  // it has to be said once
-    payments.keeps_play_money = keeps;
-    EXPECT_NO_THROW(require_no_play_money(data, data, payments));
-    note_live_key(data, payments);
-  }
-}
-
-TEST(PaymentKeys, ALiveOneLeavesNoMarkBeforeTheServersHaveStarted) {
-  const support::Folder folder;
-  const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
-  EXPECT_TRUE(std::filesystem::is_empty(data));
-}
-
 // The log has a draw that opens, an entry of Raft's own, and `last`. The books have only the first.
 void crash_after(const lottery::Command& last, const std::string& ledger) {
   const lottery::Entry opening{1, 1, {lottery::OpenDraw{"d", "s", 10, 100, 1000, 100}}};
@@ -86,52 +61,12 @@ void crash_after(const lottery::Command& last, const std::string& ledger) {
             {3, 1, raft::EntryKind::command, lottery::encode_entry({3, 2000, {last}})}});
 }
 
-TEST(PaymentKeys, ALiveOneIsRefusedWhereOnlyTheLogHasPlayMoney) {
-  const support::Folder folder;
-  const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  crash_after(lottery::CloseDraws{}, data);
-  const std::string books = read_file(data + "/books.db");
-  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
-  EXPECT_NO_THROW(require_no_provider(data));
-  EXPECT_EQ(read_file(data + "/books.db"), books);
-  std::filesystem::remove(data + "/books.db");
-  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
-}
-
-TEST(PaymentKeys, ALiveOneIsRefusedWhereTheBooksCannotBeRead) {
-  const support::Folder folder;
-  const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  crash_after(lottery::CloseDraws{}, data);
-  std::fstream(data + "/books.db", std::ios::in | std::ios::out) << std::string(512, '\0');
-  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
-  std::filesystem::remove(data + "/books.db");
-  EXPECT_THROW(require_no_play_money(data, data, payments), StartError);
-}
-
-TEST(PaymentKeys, TheMarkOfALiveOneStaysOnceSomethingIsSold) {
-  const support::Folder folder;
-  const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
-  note_live_key(data, payments);
-  crash_after(lottery::CloseDraws{}, data);
-  remove_unused_live_mark(data, data, std::nullopt);
-  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
-}
-
 TEST(PaymentKeys, AreNeededWhereOnlyTheLogHasAProvider) {
   const support::Folder folder;
   const std::string data = folder.file("");
-  Payments payments;
-  payments.options.api_key = "sk_live_1";
   EXPECT_NO_THROW(require_no_provider(data));
   crash_after(lottery::UseProvider{1000, 1000}, data);
   EXPECT_THROW(require_no_provider(data), StartError);
-  EXPECT_NO_THROW(require_no_play_money(data, data, payments));
 }
 
 TEST(PaymentUrl, HasAHostAndMayHaveAPortAndAPath) {

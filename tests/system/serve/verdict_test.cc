@@ -44,6 +44,10 @@ TEST(OperatorsVerdict, TellsWhatStopsSalesFromWhatOnlyNeedsAttention) {
   EXPECT_EQ(
       verdict_after([](Overview& it) { it.services.push_back({"it", "payment provider", false}); }),
       "no bank_down");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.services.push_back({"it", "backoffice", false}); }),
+            "yes server_missing");
+  EXPECT_EQ(verdict_after([](Overview& it) { it.figures = {{.lacks_verified_users = true}}; }),
+            "no nobody_verified");
   EXPECT_EQ(verdict_after([](Overview& it) { it.sales_stopped = "sue: why"; }), "no sales_stopped");
   EXPECT_EQ(verdict_after([](Overview& it) { it.restored_us = 1; }), "no restored");
   EXPECT_EQ(verdict_after([](Overview& it) { it.payments = {{"403"}, {}}; }), "no payments_fail");

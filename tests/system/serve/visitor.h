@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 #include <unistd.h>
+#include <functional>
 
 #include <memory>
 #include <optional>
@@ -40,10 +41,15 @@ class Visitor {
     EXPECT_EQ(house_->failure(), "");
   }
 
-  // As SIGTERM does it. Returns once all servers have ended.
-  void stop() {
+  // As SIGTERM does it. Returns once all servers have ended. `meanwhile` runs when they have
+  // begun to drain.
+  void stop(const std::function<void()>& meanwhile = {}) {
     if (house_ != nullptr) {
       house_->drain();
+      if (meanwhile) {
+        loop_->run_for(std::chrono::milliseconds(50));
+        meanwhile();
+      }
       loop_->run_for(std::chrono::seconds(20));
       EXPECT_TRUE(loop_->stopped());
       house_.reset();

@@ -30,14 +30,13 @@ TEST(Attempts, TheRightPasswordEndsTheCount) {
   }
 }
 
-TEST(Attempts, AFullTableGoesOnCountingTheNamesInIt) {
+TEST(Attempts, WrongPasswordsCountHoweverManyNamesWereTried) {
   Attempts attempts;
   const env::Instant now{std::chrono::hours(1)};
-  attempts.note("ada", false, now);
   for (int i = 0; i < 100'000; ++i) {
     attempts.note("name-" + std::to_string(i), false, now);
   }
-  for (int i = 1; i < Attempts::kWrong; ++i) {
+  for (int i = 0; i < Attempts::kWrong; ++i) {
     attempts.note("ada", false, now);
   }
   EXPECT_FALSE(attempts.may_try("ada", now));

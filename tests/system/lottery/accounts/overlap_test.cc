@@ -63,7 +63,9 @@ const std::string kOwnersPassword = "that of the owner";
 constexpr int kCallsOfAChange = 12;
 
 bool signs_in(RegistryWorld& world, const std::string& password) {
-  return world.ask("sign-in", "", {"ada", password, "", "", ""}).response.status == 200;
+  const AccountWish wish{"ada", password, "", "", ""};
+  const int status = world.ask("sign-in", "", wish).response.status;
+  return (status == 503 ? world.ask("sign-in", "", wish).response.status : status) == 200;
 }
 
 int recover_with(RegistryWorld& world, const std::string& code, const std::string& password) {
@@ -107,6 +109,50 @@ TEST(NewPassword, ItsOwnWriteVoidsTheCodesThatWereMadeWithTheOldOne) {
     }
     EXPECT_GT(replaced, 0) << change;
   }
+}
+
+TEST(NewPassword, AChangeThatStopsAnywhereEndsTheOldSignInsIfItHasReplacedThePassword) {
+  int replaced = 0;
+  for (int calls = 0; calls < kCallsOfAChange; ++calls) {
+    SCOPED_TRACE(calls);
+    RegistryWorld world;
+    const AccountWish first{"ada", kFirstPassword, "", "", ""};
+    const std::string login = world.ask("sign-up", "", first).view().login;
+    const std::string of_thief = world.ask("sign-in", "", first).view().login;
+    world.begin("password", login, {"ada", kFirstPassword, kOwnersPassword, "", ""}, calls);
+    if (!signs_in(world, kFirstPassword)) {
+      EXPECT_TRUE(signs_in(world, kOwnersPassword));
+      EXPECT_EQ(world.ask("who", of_thief).response.status, 401);
+      ++replaced;
+    }
+  }
+  EXPECT_GT(replaced, 0);
+}
+
+// The lost phone is why the owner has used a recovery code.
+TEST(NewPassword, ARecoveryThatStopsAnywhereReplacesThePasswordAndTheFactorOrNeither) {
+  int replaced = 0;
+  for (int calls = 0; calls < kCallsOfAChange; ++calls) {
+    SCOPED_TRACE(calls);
+    RegistryWorld world;
+    const AccountWish first{"ada", kFirstPassword, "", "", ""};
+    const std::string login = world.ask("sign-up", "", first).view().login;
+    const AccountView offer = world.ask("guard", login).view();
+    const auto with_code = [&](const std::string& password, int later) {
+      const std::int64_t step = sim_env::kWallEpoch_s / 30 + later;
+      return AccountWish{"ada", password, "", authenticator_code(offer.secret, step), offer.salt};
+    };
+    ASSERT_EQ(world.ask("factor", login, with_code(kFirstPassword, -1)).response.status, 200);
+    const std::string code =
+        world.ask("codes", login, with_code(kFirstPassword, 0)).view().codes.at(0);
+    world.begin("recover", "", {"ada", "", kOwnersPassword, code, ""}, calls);
+    EXPECT_FALSE(signs_in(world, kFirstPassword));
+    const bool is_replaced = signs_in(world, kOwnersPassword);
+    EXPECT_NE(world.ask("sign-in", "", with_code(kFirstPassword, 1)).response.status == 200,
+              is_replaced);
+    replaced += is_replaced ? 1 : 0;
+  }
+  EXPECT_GT(replaced, 0);
 }
 
 TEST(NewPassword, ARecoveryThatStopsAnywhereCanBeRepeatedAndLeavesTheOtherCodes) {

@@ -62,7 +62,7 @@ TEST(NotUpgraded, ReachesClientsPagesAndStaffAsTheReason) {
   }
   world.add("app", [members](env::Env& env) { return App::start(env, {"secret", members}); });
   world.add("desk", [members](env::Env& env) {
-    return std::make_shared<Desk>(env, members, nullptr, [] { return PaymentHealth(); });
+    return std::make_shared<Desk>(env, members, nullptr, [] { return PaymentHealth(); }, "secret");
   });
   world.run_for(seconds(5));
   const rpc::HttpRequest pause = request_of_ann("POST", "/v1/breaks", rpc::encode(BreakRequest{1}));

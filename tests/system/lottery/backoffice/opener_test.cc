@@ -6,6 +6,7 @@
 #include "system/lottery/auditor/auditor.h"
 #include "system/lottery/beacon/beacon.h"
 #include "system/lottery/ledger/ledger_node.h"
+#include "system/lottery/payments/live_key.h"
 #include "system/lottery/worker/worker.h"
 #include "tests/system/lottery/services_world.h"
 
@@ -80,6 +81,52 @@ TEST_F(OpenerTest, DrawsSellAMinuteAfterTheClocksWereSetRight) {
             201);
   EXPECT_EQ(state(3), "OPEN");
   EXPECT_EQ(state(4), "none");
+}
+
+void note_live_key(ServicesWorld& world) {
+  world.insist(
+      SessionPut{std::string(kLedgerItself), std::string(kKeyNote), 1, std::string(kLiveKey)});
+}
+
+TEST_F(OpenerTest, SellsNoDrawWithTheLotterysOwnBeaconOnceThereIsALiveKey) {
+  world.run_for(seconds(10));
+  note_live_key(world);
+  world.run_for(seconds(6));
+  EXPECT_FALSE(world.world.fail_stops().empty());
+  EXPECT_NE(state(0), "OPEN");
+  EXPECT_NE(state(1), "OPEN");
+  EXPECT_EQ(state(2), "none");
+}
+
+// The public beacon has signed the rounds up to `*latest`.
+env::awaitable<rpc::HttpResponse> tell_round(const std::int64_t* latest, rpc::HttpRequest request) {
+  const std::int64_t round = std::stoll(request.target.substr(request.target.rfind('/') + 1));
+  co_return rpc::json_response(round <= *latest ? 200 : 404, "{}");
+}
+
+TEST(OpenerWithSlowClocks, EndsASaleBeforeThePublicBeaconSignsItsRound) {
+  Calendar calendar = six_digits(300'000'000);
+  calendar.uses_quicknet = true;
+  const std::int64_t first = next_draw(calendar, sim_env::unix_us(simnet::Time()));
+  std::int64_t latest = opening_of(calendar, first, "seeds", 0, "").beacon.round - kRoundsAhead - 1;
+  ServicesWorld world;
+  world.add("ledger", [](env::Env& env) { return LedgerNode::start(env, {}); });
+  world.add("beacon", [&](env::Env& env) {
+    return rpc::serve_http(env, kHttpPort, std::bind_front(tell_round, &latest));
+  });
+  world.add("opener", [&](env::Env& env) {
+    return Opener::start(env, {{{1, "ledger", false}}, {"beacon", kHttpPort}, "seeds", calendar});
+  });
+  const auto reserve = [&](const char* key, std::int64_t later) {
+    return world.insist(Hold{"ann", key, draw_id(calendar, first + later), "123456", 1, 0}).status;
+  };
+  note_live_key(world);
+  world.run_for(seconds(5));
+  EXPECT_EQ(reserve("in time", 0), 201);
+  ++latest;
+  world.run_for(std::chrono::microseconds(kQuicknetPeriod_us));
+  EXPECT_EQ(reserve("too late", 0), 409);
+  EXPECT_EQ(reserve("the next draw", 1), 201);
 }
 
 }  // namespace

@@ -85,6 +85,11 @@ class LaggingStripe final : public Stripe {
         {{"id", "re_1"}, {"object", "refund"}, {"status", status}, {"metadata", metadata}});
   }
 
+  void refund_by_hand(std::int64_t amount) {
+    lists_["/v1/refunds"].push_back(
+        {{"id", "re_0"}, {"object", "refund"}, {"status", "succeeded"}, {"amount", amount}});
+  }
+
   void pay_out(const std::string& reference, const std::string& user) {
     const rpc::Json metadata{
         {"lottery", "l"}, {"key", "payout-" + reference}, {"reference", reference}, {"user", user}};
@@ -253,6 +258,32 @@ TEST_F(ChargeThatIsListedLate, StaysListedIfItsRefundHasFailed) {
   stripe.list_refund("failed");
   EXPECT_EQ(reply_to(reconciliation.settle({"txn_1", "", "sue", "a test"})).status, 409);
   EXPECT_EQ(matters().strays.size(), 1U);
+}
+
+TEST_F(ChargeThatIsListedLate, IsPutOnNoBalanceAfterAPartialRefund) {
+  world.insist(RecordStray{"txn_1", "charge", "charge-p87.0-1", "pi_1", 200});
+  stripe.refund_by_hand(50);
+  EXPECT_EQ(reply_to(reconciliation.settle({"txn_1", "ann", "sue", "a test"})).status, 409);
+  EXPECT_EQ(reply_to(reconciliation.settle({"txn_1", "", "sue", "a test"})).status, 200);
+  ASSERT_EQ(stripe.refunds.size(), 1U);
+  EXPECT_EQ(stripe.refunds[0].find("amount="), std::string::npos) << "so only the rest is refunded";
+}
+
+TEST_F(ChargeThatIsListedLate, NeedsNoRefundAfterPartialOnesThatAddUp) {
+  world.insist(RecordStray{"txn_1", "charge", "charge-p87.0-1", "pi_1", 200});
+  stripe.refund_by_hand(50);
+  stripe.refund_by_hand(150);
+  EXPECT_EQ(reply_to(reconciliation.settle({"txn_1", "", "sue", "a test"})).status, 200);
+  EXPECT_TRUE(stripe.refunds.empty());
+}
+
+TEST_F(ChargeThatIsListedLate, ShowsATrialRestoreThatTheOriginalIsRunning) {
+  world.insist(SessionPut{std::string(kLedgerItself), std::string(kRestoreTimeNote), 1, "1000"});
+  world.insist(MarkRestored{});
+  stripe.charge("charge-p87.0-1", 1001, 200);
+  EXPECT_EQ(reply_to(reconciliation.confirm({"sue", "a trial"})).status, 409);
+  EXPECT_TRUE(stripe.refunds.empty());
+  EXPECT_NE(matters().restored_us, 0);
 }
 
 void lose_reply_to_stray(const LedgerCall& call, LedgerAnswers& answers) {

@@ -13,19 +13,29 @@
 namespace lottery_test {
 namespace {
 
-enum class Line : std::uint8_t { opening, open, refused, ended };
+struct Line {
+  bool is_open = false;
+  std::string told;
+};
 
-// Holds a connection for news until the edge ends it.
-env::awaitable<void> follow(env::Env* env, std::string cookie, std::shared_ptr<Line> line) {
+// Holds a connection for the news of Ada and of the draw until the edge ends it.
+env::awaitable<void> follow(env::Env* env, env::Endpoint edge, std::string cookie,
+                            std::shared_ptr<Line> line) {
   rpc::Headers headers{{"cookie", std::move(cookie)}};
-  env::Endpoint edge{"edge-1", kHttpPort};
   std::string path(kLivePath);
   env::Result<rpc::WebSocket> socket = co_await rpc::connect_websocket(
       *env, std::move(edge), std::move(path), std::move(headers), seconds(3));
-  *line = socket ? Line::open : Line::refused;
-  while (*line == Line::open) {
+  line->is_open = socket.has_value();
+  if (socket) {
+    Subscribe wanted;
+    wanted.topics = {{user_topic("ada"), "", 0}, {"draw:d", "", 0}};
+    const std::string text = rpc::encode(wanted);
+    co_await socket->write(text);
+  }
+  while (line->is_open) {
     const env::Result<std::string> told = co_await socket->read();
-    *line = told ? Line::open : Line::ended;
+    line->is_open = told.has_value();
+    line->told += told ? *told : "";
   }
 }
 
@@ -75,6 +85,13 @@ class SignOutTest : public testing::Test {
     cookie = set.substr(0, set.find(';'));
   }
 
+  std::shared_ptr<Line> listen(const std::string& edge) {
+    auto line = std::make_shared<Line>();
+    env::spawn(world.probe(), follow(&world.probe(), {edge, kHttpPort}, cookie, line));
+    world.run_for(seconds(1));
+    return line;
+  }
+
   PlainPasswords passwords;
   ServicesWorld world;
   std::string cookie;
@@ -102,7 +119,8 @@ TEST_F(SignOutTest, AMessageIsShownAlthoughTheSignInHasEnded) {
   const std::string instead = send("edge-1", "GET", next).headers.at("location");
   EXPECT_TRUE(instead.starts_with("/sign-in?")) << instead;
   EXPECT_NE(send("edge-1", "GET", instead).body.find("Your limit holds"), std::string::npos);
-  EXPECT_EQ(send("edge-1", "GET", "/account?told=Forged&by=0").headers.at("location"), "/sign-in");
+  EXPECT_EQ(send("edge-1", "GET", "/account?told=Forged&by=0").headers.at("location"),
+            "/sign-in?next=%2Faccount");
 }
 
 // The browser sends no cookie with such a form, but would obey an answer that deletes it.
@@ -116,20 +134,30 @@ TEST_F(SignOutTest, AnotherSiteCannotDeleteTheCookie) {
   EXPECT_FALSE(response.headers.contains("set-cookie"));
 }
 
-TEST_F(SignOutTest, NobodyGoesOnListening) {
+TEST_F(SignOutTest, EndsPrivateNewsAtEveryEdge) {
   sign_in();
-  const auto before = std::make_shared<Line>(Line::opening);
-  env::spawn(world.probe(), follow(&world.probe(), cookie, before));
-  world.run_for(seconds(1));
-  EXPECT_EQ(*before, Line::open);
+  const std::shared_ptr<Line> here = listen("edge-1");
+  const std::shared_ptr<Line> there = listen("edge-2");
+  EXPECT_NE(there->told.find(user_topic("ada")), std::string::npos);
   EXPECT_EQ(post("edge-1", "/sign-out", "").status, 303);
   world.run_for(seconds(2));
-  EXPECT_EQ(*before, Line::ended);
-  const auto after = std::make_shared<Line>(Line::opening);
-  env::spawn(world.probe(), follow(&world.probe(), cookie, after));
-  world.run_for(seconds(1));
-  EXPECT_EQ(*after, Line::refused);
+  EXPECT_FALSE(here->is_open);
+  world.run_for(Logins::kTrust);
+  there->told.clear();
+  ASSERT_EQ(world.insist(CorrectBalance{"ada", "c1", 100, "sue", "a test"}).status, 200);
+  world.run_for(seconds(2));
+  EXPECT_EQ(there->told.find(user_topic("ada")), std::string::npos) << there->told;
+  EXPECT_FALSE(there->is_open);
   EXPECT_EQ(post("edge-1", "/sign-out", "").status, 303) << "pressed twice";
+}
+
+TEST_F(SignOutTest, AVisitorGetsTheNewsOfDrawsAndNobodysOwn) {
+  const std::shared_ptr<Line> line = listen("edge-1");
+  EXPECT_TRUE(line->is_open);
+  world.insist(CloseDraw{"d"});
+  world.run_for(seconds(2));
+  EXPECT_NE(line->told.find("closed"), std::string::npos) << line->told;
+  EXPECT_EQ(line->told.find(user_topic("ada")), std::string::npos) << line->told;
 }
 
 TEST_F(SignOutTest, SaysWhenTheLedgerCannotBeTold) {
