@@ -11,18 +11,33 @@ function watch_forms(site) {
     unreachable: 'We cannot reach the lottery, and keep trying. This may have worked already. ' +
       'It counts only once, so nothing is charged or paid twice.'
   };
-  var orders = {};   // by key: {form, action, body, amount, is_kept, at_ms, is_unsure}
+  var orders = {};   // by key: {form, action, body, amount, is_kept, at_ms, is_unsure, unlock}
   var current = '';  // the key of the order that the model speaks of
 
   function storage_name(key) {
     return 'form:' + site.user() + ':' + key;
   }
 
+  // While `form` waits for its outcome, the page shows what was sent, and offers nothing else.
+  function lock_page(form) {
+    var fields = form.closest('main').querySelectorAll('form[method=post] :is(input, select, button):enabled');
+    var locked = Array.from(fields).filter(function (field) { return field.form !== form || field.tagName !== 'BUTTON'; });
+    var focused = document.activeElement;
+    locked.forEach(function (field) { field.disabled = true; });
+    if (locked.includes(focused)) {
+      form.querySelector('button').focus({ preventScroll: true });
+    }
+    return function unlock() {
+      locked.forEach(function (field) { field.disabled = false; });
+    };
+  }
+
   function press(key, order) {
     if (orders[key]) {
-      return;  // a double click
+      return;  // it goes on from an earlier page
     }
     orders[key] = order;
+    order.unlock = order.form && order.form.closest('main') ? lock_page(order.form) : null;
     current = key;
     site.on_press();
     site.happens('pressed', JSON.stringify({ operation: order.action, key: key, patience: 0, amount: order.amount }));
@@ -66,6 +81,10 @@ function watch_forms(site) {
     }
     event.preventDefault();
     var action = form.getAttribute('action');
+    var is_sent = Object.values(orders).some(function (order) { return order.form === form; });
+    if (is_sent) {
+      return;  // a double click
+    }
     var fields = new FormData(form);
     var has_secret = Boolean(fields.get('password') || fields.get('code'));
     press(action + ' ' + (fields.get('key') || ''), {
@@ -89,6 +108,9 @@ function watch_forms(site) {
       finished: function () {
         var order = orders[current];
         delete orders[current];
+        if (order.unlock) {
+          order.unlock();
+        }
         if (order.stored_as) {
           localStorage.removeItem(order.stored_as);
         }

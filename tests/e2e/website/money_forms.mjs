@@ -94,6 +94,8 @@ for (const [name, { prepare, done, effect, once }] of Object.entries(forms)) {
       await status.waitFor();
       const { y, height } = await status.boundingBox();
       assert.ok(y >= 0 && y + height <= page.viewportSize().height + 1, 'it is on the screen');
+      const usable = page.locator('main form[method=post] :is(input:not([type=hidden]), select, button):enabled, .busy .links a:visible');
+      assert.equal(await usable.count(), 1, 'only the pressed button: nothing suggests that the order can be changed or withdrawn');
       await soundPage(page, `unreachable-${name.replaceAll(' ', '-')}`);
       await start();
       await page.waitForSelector(done);
