@@ -49,40 +49,49 @@ void Liveness::check_responses() const {
   }
 }
 
+void Liveness::check_start_and_end(Replica& replica, bool is_blocked) const {
+  const std::string& name = replica.host->name();
+  const std::string why = replica.may_start ? "" : order_.obstacle(replica);
+  if (!why.empty() && (replica.service.role != Role::final || order_.is_settled())) {
+    Words awaited;
+    for (const auto& [service, condition] : replica.service.depends_on) {
+      awaited.push_back(service);
+    }
+    report(run_, replicas_, kAllStart,
+           failed_wait(name + " still waits for " + why, awaited, run_, replicas_));
+  } else if (!is_blocked && replica.service.role != Role::server && replica.may_start &&
+             !replica.code) {
+    const std::string what =
+        fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
+                    project_.grace.count());
+    report(run_, replicas_, replica.service.name + " must end",
+           failed_wait(what, {replica.service.name}, run_, replicas_));
+  }
+}
+
+void Liveness::check_health(Replica& replica) const {
+  if (order_.is_settling() || replica.service.role != Role::server || replica.code) {
+    return;
+  }
+  if (const std::string why = order_.obstacle(replica, Condition::healthy); !why.empty()) {
+    report(run_, replicas_, kAllRecover,
+           failed_wait("the run still waits for " + why, {replica.service.name}, run_, replicas_));
+  }
+}
+
+// Only the first violation is reported: the rest would follow from it.
 void Liveness::check_services(bool is_blocked) const {
   for (Replica& replica : replicas_) {
-    const std::string& name = replica.host->name();
-    if (!run_.violations().empty()) {
-      return;  // the rest would follow from that
-    }
-    const std::string why = replica.may_start ? "" : order_.obstacle(replica);
-    if (!why.empty() && (replica.service.role != Role::final || order_.is_settled())) {
-      Words awaited;
-      for (const auto& [service, condition] : replica.service.depends_on) {
-        awaited.push_back(service);
-      }
-      report(run_, replicas_, kAllStart,
-             failed_wait(name + " still waits for " + why, awaited, run_, replicas_));
-    } else if (!is_blocked && replica.service.role != Role::server && replica.may_start &&
-               !replica.code) {
-      const std::string what =
-          fmt::format("{} still runs {} s after the faults (`grace` of x-drawproof)", name,
-                      project_.grace.count());
-      report(run_, replicas_, replica.service.name + " must end",
-             failed_wait(what, {replica.service.name}, run_, replicas_));
+    if (run_.violations().empty()) {
+      check_start_and_end(replica, is_blocked);
     }
   }
   for (Replica& replica : replicas_) {
-    const bool matters =
-        !order_.is_settling() && replica.service.role == Role::server && !replica.code;
-    if (const std::string why = matters ? order_.obstacle(replica, Condition::healthy) : "";
-        !why.empty() && run_.violations().empty()) {
-      report(
-          run_, replicas_, kAllRecover,
-          failed_wait("the run still waits for " + why, {replica.service.name}, run_, replicas_));
+    if (run_.violations().empty()) {
+      check_health(replica);
     }
   }
-  if (!order_.have_ended(Role::final) && run_.violations().empty() &&
+  if (run_.violations().empty() && !order_.have_ended(Role::final) &&
       run_.world().aborts().empty()) {
     run_.violated(kAllStart, "`grace` is over before the final services have run");
   }

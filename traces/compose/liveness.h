@@ -16,7 +16,7 @@ class Liveness {
 
   // Each request that is sent from now on must get a response.
   void watch_requests(const ClientRequests& requests);
-  // Null: each has got one.
+  // A watched request that still has no response, or null.
   const calls::Call* unanswered_request() const;
   void check_responses() const;
 
@@ -25,6 +25,9 @@ class Liveness {
   void check_stopped_servers(const std::vector<calls::Call>& calls) const;
 
  private:
+  void check_start_and_end(Replica& replica, bool is_blocked) const;
+  void check_health(Replica& replica) const;
+
   trial::Run& run_;
   const Project& project_;
   Replicas& replicas_;

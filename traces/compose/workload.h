@@ -23,7 +23,8 @@ struct Workload {
   bool checks_itself = false;       // by assertions, test commands or a history
 };
 
-// Whether something that can fail looks at what the system has stored. `checks_itself`: as above.
+// Whether something that can fail looks at what the system has stored.
+// `checks_itself`: the project has assertions, test commands or a history.
 bool checks_state(const Project& project, const Replicas& replicas, bool checks_itself);
 
 // Of a client that has failed without faults, for a reason that says nothing about the servers.

@@ -50,7 +50,9 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
 
 // A snapshot of the start-up has none of this, so a run from second 0 must not have it earlier.
 void Checks::after_start_up() {
-  if (project_.has_row_checks() || kept_commits_) {  // the first run needs each status
+  // A response that ends with its connection has a status too. Checks of rows read it, and so does
+  // the first run (`kept_commits_`), which looks for a successful write.
+  if (project_.has_row_checks() || kept_commits_) {
     facilities_.watch.live().complete_answers_at_close();
   }
   if (is_asked(kAskSchedule)) {
