@@ -18,6 +18,10 @@ using rpc::parse_cookies;
 using rpc::parse_form;
 using rpc::percent_decoded;
 
+// Says that the page's script has sent the form. It gets a redirect as 200, or as 400 if the form
+// was refused.
+inline constexpr std::string_view kScriptHeader = "x-from-script";
+
 // "12", "12.5", "12,50" and "1,200.50" in minor units; null when it is no amount. The sign or the
 // code of `currency` may stand before or behind it.
 std::optional<std::int64_t> amount_in(std::string_view text, std::string_view currency = {});

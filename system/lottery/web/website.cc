@@ -10,6 +10,7 @@
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
+#include "system/lottery/web/forms.h"
 #include "system/lottery/web/tracepoints.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/parse.h"

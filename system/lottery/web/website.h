@@ -44,10 +44,6 @@
 
 namespace lottery {
 
-// Says that the page's script has sent the form. It gets a redirect as 200, or as 400 if the form
-// was refused.
-inline constexpr std::string_view kScriptHeader = "x-from-script";
-
 struct WebsiteOptions {
   std::string secret;  // signs forms and names cookies; the same for all edges
   Calendar calendar;

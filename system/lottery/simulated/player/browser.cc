@@ -4,7 +4,7 @@
 
 #include "system/lottery/protocol/player_events.h"
 #include "system/lottery/simulated/client/page.h"
-#include "system/lottery/web/website.h"
+#include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 

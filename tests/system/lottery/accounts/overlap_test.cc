@@ -142,9 +142,10 @@ TEST(NewPassword, ARecoveryThatStopsAnywhereReplacesThePasswordAndTheFactorOrNei
       const std::int64_t step = sim_env::kWallEpoch_s / 30 + later;
       return AccountWish{"ada", password, "", authenticator_code(offer.secret, step), offer.salt};
     };
-    ASSERT_EQ(world.ask("factor", login, with_code(kFirstPassword, -1)).response.status, 200);
+    const std::string with_factor =
+        world.ask("factor", login, with_code(kFirstPassword, -1)).view().login;
     const std::string code =
-        world.ask("codes", login, with_code(kFirstPassword, 0)).view().codes.at(0);
+        world.ask("codes", with_factor, with_code(kFirstPassword, 0)).view().codes.at(0);
     world.begin("recover", "", {"ada", "", kOwnersPassword, code, ""}, calls);
     EXPECT_FALSE(signs_in(world, kFirstPassword));
     const bool is_replaced = signs_in(world, kOwnersPassword);
