@@ -24,7 +24,8 @@ const comeBack = (page) => page.evaluate(() => dispatchEvent(new PageTransitionE
 test('while pages get a 503, a reserved ticket stays, and a paid one looks paid', async () => {
   const { page } = await newPerson(browser, lottery);
   await reserve(page, '123456');
-  const address = page.url();
+  const { pathname } = new URL(page.url());
+  const address = (url) => url.pathname === pathname;
   await page.route(address, (route) => route.fulfill({ status: 503, contentType: 'text/html', body: '<nav></nav><main data-user=""><h1>Please try again</h1></main>' }));
   await comeBack(page);
   await page.waitForSelector('#stale:has-text("what we knew last")');
