@@ -125,6 +125,8 @@ class ClientIsTruthful final : public OccasionalProperty {
     } else if (call.standing == "failed") {
       judge(at, call, told != payment.rows.end() && is_own(*told) && has_failed(call.object),
             "no refund of the lottery has failed");
+      judge(at, call, told == payment.rows.end() || is_whole(*told),
+            "a part of the charge has reached the card");
       judge(at, call, !has_good, "another refund has brought the money back");
     } else if (call.standing == "succeeded" || call.standing == "processing") {
       judge(at, call, told != payment.rows.end() && (is_own(*told) || is_whole(*told)),

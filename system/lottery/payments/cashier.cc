@@ -356,7 +356,6 @@ env::awaitable<Standing> Cashier::ask(PaymentStep step, env::Instant asked,
   co_return standing;
 }
 
-// The provider sends the event again until it gets a 2xx.
 // A copy that waits for its confirmation does not respond: the roll call may be its own.
 env::awaitable<bool> Cashier::answer_roll_call(std::string roll_call) {
   Freshness linear{std::string(kLinear), 0};
@@ -372,6 +371,7 @@ env::awaitable<bool> Cashier::answer_roll_call(std::string roll_call) {
   co_return co_await provider_.answer_roll_call(std::move(roll_call));
 }
 
+// The provider sends the event again until it gets a 2xx.
 env::awaitable<rpc::HttpResponse> Cashier::hear(rpc::HttpRequest event) {
   Heard heard = co_await provider_.hear(event);
   int ledger_status = 0;

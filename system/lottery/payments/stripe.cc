@@ -274,7 +274,7 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
   standing.as_of_s = said.date_s;
   std::int64_t parts = 0;
   for (const rpc::Json& object : said.rows()) {  // the oldest comes last
-    const Standing found = standing_of(object);
+    const Standing found = standing_of(object, payment.amount);
     // A whole refund that somebody has made by hand stands for ours, unless it has failed.
     const bool is_as_good =
         number(object, "amount") == payment.amount && found.is != Standing::Is::failed;
@@ -282,7 +282,7 @@ env::awaitable<Standing> Stripe::look(PaymentView payment) {
                                : found.object == payment.object) {
       standing = standing.is == Standing::Is::absent || found.is != Standing::Is::failed ? found
                                                                                          : standing;
-    } else if (found.is != Standing::Is::failed) {
+    } else if (standing_of(object).is != Standing::Is::failed) {
       parts += number(object, "amount");
     }
   }
@@ -349,7 +349,8 @@ env::awaitable<std::optional<Standing>> Stripe::refund_under(std::int32_t turn,
       co_return standing.value_or(Standing{Standing::Is::absent});
     }
   } else if (said.status == 200 || !said.is_repeated) {
-    co_return said.is_refusal() ? Standing{Standing::Is::absent} : standing_of(said.body);
+    co_return said.is_refusal() ? Standing{Standing::Is::absent}
+                                : standing_of(said.body, payment.amount);
   } else if (!said.is_refusal()) {
     Standing found = co_await look(payment);
     if (found.is != Standing::Is::absent) {

@@ -70,6 +70,8 @@ class Stripe : public PaymentProvider {
   static std::string text(const rpc::Json& object, std::string_view path);
   static std::int64_t number(const rpc::Json& object, std::string_view path);
   static Standing standing_of(const rpc::Json& object);
+  // Of a refund or a payout. `price`: of the whole payment.
+  static Standing standing_of(const rpc::Json& object, std::int64_t price);
   static std::string state_of_dispute(const std::string& status);  // open, won or lost
   static std::string created_since(std::int64_t unix_us);          // a parameter of lists
 

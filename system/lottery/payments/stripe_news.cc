@@ -37,6 +37,17 @@ std::string Stripe::state_of_dispute(const std::string& status) {
   return keeps_the_money ? "won" : status == "lost" ? "lost" : "open";
 }
 
+// The ledger puts the whole price on the balance when a refund fails. So the refund of what is left
+// after a partial one never fails for the ledger. Its failure is a row that fits no payment, which
+// has the right amount and which staff settle.
+Standing Stripe::standing_of(const rpc::Json& object, std::int64_t price) {
+  Standing standing = standing_of(object);
+  if (standing.is == Standing::Is::failed && number(object, "amount") < price) {
+    standing.is = Standing::Is::processing;
+  }
+  return standing;
+}
+
 env::awaitable<std::optional<Stripe::Owner>> Stripe::trace_owner(rpc::Json object) {
   const std::string kind = text(object, "object");
   const std::string intent = text(object, "payment_intent");
@@ -90,7 +101,16 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
     heard.roll_call = text(object, "id");
   }
   const Owner owner = owner_of(object);
-  const Standing standing = standing_of(object);
+  Standing standing = standing_of(object);
+  if (!owner.payment.empty() && text(object, "object") == "refund" &&
+      standing.is == Standing::Is::failed) {
+    std::string target = "/v1/payment_intents/" + text(object, "payment_intent");
+    const Said intent = co_await get(std::move(target));
+    if (intent.status != 200) {
+      co_return Heard{503};
+    }
+    standing = standing_of(object, number(intent.body, "amount"));
+  }
   if (!owner.payment.empty() &&
       (standing.is == Standing::Is::succeeded || standing.is == Standing::Is::failed)) {
     heard.fact = fact_of(owner.payment, owner.since_us, standing);

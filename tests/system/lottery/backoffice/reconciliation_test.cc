@@ -81,8 +81,11 @@ class LaggingStripe final : public Stripe {
   // As an earlier request of a desk has made it.
   void list_refund(const char* status) {
     const rpc::Json metadata{{"lottery", "l"}, {"key", "refund-txn_1"}};
-    lists_["/v1/refunds"].push_back(
-        {{"id", "re_1"}, {"object", "refund"}, {"status", status}, {"metadata", metadata}});
+    lists_["/v1/refunds"].push_back({{"id", "re_1"},
+                                     {"object", "refund"},
+                                     {"status", status},
+                                     {"amount", 200},
+                                     {"metadata", metadata}});
   }
 
   void refund_by_hand(std::int64_t amount) {

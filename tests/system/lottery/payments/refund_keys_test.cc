@@ -186,11 +186,11 @@ class RefusedRefund : public testing::Test {
     world_.run_for(seconds(1));
     world_.insist(PaymentOptions().terms);
     const Reply held = world_.insist(Hold{"ann", "hold", "d", "s", 5, 0});
-    const std::string purchase = rpc::decode<PurchaseView>(held.body).purchase;
-    world_.insist(Pay{"ann", "pay", purchase, "pm_card_visa"});
-    const PaymentView charge = read<MoneyView>("money", purchase).payments.at(0);
+    purchase_ = rpc::decode<PurchaseView>(held.body).purchase;
+    world_.insist(Pay{"ann", "pay", purchase_, "pm_card_visa"});
+    const PaymentView charge = read<MoneyView>("money", purchase_).payments.at(0);
     world_.insist(RecordPayment{charge.payment, charge.since_us, "succeeded", "pi_1", "pi_1"});
-    world_.insist(RefundPurchase{purchase, "sue", "a test"});
+    world_.insist(RefundPurchase{purchase_, "sue", "a test"});
     const LedgerMembers ledger =
         add_ledger_proxy(world_, [this](const LedgerCall& call, LedgerAnswers& answers) {
           if (hides_spent_keys_ && is_read_of("session", call)) {
@@ -207,6 +207,7 @@ class RefusedRefund : public testing::Test {
     return rpc::decode<View>(world_.query({what, id, "", std::string(kStale), 0}).body);
   }
 
+  std::string purchase_;
   bool hides_spent_keys_ = false;
   RefundingProvider provider_;
   ServicesWorld world_;
@@ -230,6 +231,18 @@ TEST_F(RefusedRefund, IsNotSentWhileItsLatestKeyIsUnknown) {
   hides_spent_keys_ = false;
   world_.run_for(seconds(60));
   EXPECT_GT(provider_.posts, posts);
+}
+
+TEST_F(RefusedRefund, PutsNothingOnTheBalanceIfOnlyTheRestOfAPartialOneFails) {
+  const rpc::Json metadata{{"lottery", PaymentOptions().lottery}, {"key", "refund-" + purchase_}};
+  provider_.refunds = {
+      {{"id", "re_2"}, {"object", "refund"}, {"status", "failed"}, {"amount", 300}},
+      {{"id", "re_1"}, {"object", "refund"}, {"status", "succeeded"}, {"amount", 200}}};
+  provider_.refunds.at(0)["metadata"] = metadata;
+  world_.run_for(seconds(60));
+  const PaymentView refund = read<MoneyView>("money", purchase_).payments.at(1);
+  EXPECT_EQ(refund.object, "re_2");
+  EXPECT_EQ(refund.state, "OPEN") << "FAILED would put the whole price on the balance";
 }
 
 TEST_F(RefusedRefund, WaitsForStaffUntilItIsMade) {
