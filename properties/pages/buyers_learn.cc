@@ -25,9 +25,8 @@ class BuyersLearn final : public Property {
   std::set<std::string> known_;  // purchases whose owner was told that they are CONFIRMED
   std::set<UserKey> withdrawals_;  // that got a definite reply
   struct Payouts {
-    std::set<std::string> keys;  // of those that a page has announced since the browser started
-    std::size_t ended = 0;       // as the account page lists them
-    std::size_t ended_on_pages = 0;  // of the history, since its first one
+    std::set<std::string> announced;  // as on their way, since the browser started
+    std::set<std::string> ended;      // as a history lists them
   };
   std::map<std::string, Payouts> of_players_;
   std::set<std::string> visitors_;  // who do not wait for an outcome
@@ -57,15 +56,14 @@ void BuyersLearn::on_event(simnet::Time, const env::EventRef& event, const Evide
       known_.insert(page_text::between(line, "[/purchases/", "]"));
     }
     Payouts& payouts = of_players_[read->user];
-    if (page_text::has(read->text, "Your payout is on its way")) {
-      payouts.keys.insert(read->key);
+    if (page_text::has(read->text, " is on its way.")) {
+      payouts.announced.insert(page_text::between(read->text, "The payout ", " of "));
     }
-    std::size_t& ended = payouts.ended_on_pages;
-    ended = read->path.starts_with("/history/") ? ended : 0;
-    for (const char* words : {"Paid out to ", "A payout to ", "We could not send a payout"}) {
-      ended += page_text::lines_that_begin(read->text, words).size();
+    for (const std::string& line : page_text::lines_that_begin(read->text, "Payout ")) {
+      if (!page_text::has(line, " is under way")) {
+        payouts.ended.insert(page_text::between(line, "Payout ", " of "));
+      }
     }
-    payouts.ended = std::max(payouts.ended, ended);
   } else if (const auto* came = event.as<lottery::VisitorCame>()) {
     visitors_.insert(came->user);
   } else if (const auto* started = event.as<lottery::ClientStarted>()) {
@@ -84,9 +82,11 @@ void BuyersLearn::at_end(const FinalState& final, const Reference& reference) {
              purchase.text);
     }
   }
-  for (const auto& player : of_players_) {
-    expect(player.second.ended >= player.second.keys.size(), final.at,
-           [&] { return "the account of " + player.first + " never shows what came of a payout"; });
+  for (const auto& [user, payouts] : of_players_) {
+    for (const std::string& payout : payouts.announced) {
+      expect(payouts.ended.contains(payout), final.at,
+             "the account of {} never shows what came of payout {}", user, payout);
+    }
   }
   for (const auto& [id, payout] : reference.state().payouts()) {
     if (payout.state != "PAYING" && !of_players_.contains(payout.user)) {

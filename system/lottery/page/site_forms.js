@@ -1,5 +1,6 @@
 // Sends the forms of a page (site.js), each under one key until there is an outcome. page_model.js
 // decides when one is sent again. The server gets the same request as from a browser without scripts.
+/* global says_nothing */
 
 // `site`: {user(), happens(type, text), fetch_page(address, options), on_press(), on_outcome(form, answer)}.
 // Returns the model's effects for orders, and what site.js needs to know.

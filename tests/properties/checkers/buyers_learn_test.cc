@@ -1,4 +1,5 @@
 // L10 on a paper ledger.
+#include "system/lottery/protocol/player_events.h"
 #include "tests/properties/checkers/stage.h"
 
 namespace properties {
@@ -36,6 +37,21 @@ TEST(BuyersLearn, WhoPaidAndHeardNothingIsAViolation) {
   buy_unheard(stage);
   stage.finish();
   EXPECT_TRUE(stage.violates("L10"));
+}
+
+bool violates_after_payout(const std::string& history) {
+  Stage stage;
+  const std::string news = "Status: The payout w7.0 of 0.75 is on its way.\n";
+  stage.emit(lottery::PlayerRead{"ann", "/account", 200, "/payouts", "key", news});
+  stage.emit(lottery::PlayerRead{"ann", "/account", 200, "", "", history});
+  stage.finish();
+  return stage.violates("L10");
+}
+
+TEST(BuyersLearn, AHistoryMustShowTheEndOfEachPayout) {
+  EXPECT_FALSE(violates_after_payout("Payout w7.0 of 0.75 to acct_ann\n"));
+  EXPECT_TRUE(violates_after_payout("Payout w7.0 of 0.75 to acct_ann is under way\n"));
+  EXPECT_TRUE(violates_after_payout("Payout w5.0 of 0.75 to acct_ann\n"));
 }
 
 TEST(BuyersLearn, ARunThatWasCutShortProvesNothing) {

@@ -67,7 +67,7 @@ TEST(ConfirmedInLog, ABreakLimitOrPayoutMustHaveBeenAccepted) {
   EXPECT_TRUE(holds_for_page("/breaks", "Your break has begun.", {pause}));
   EXPECT_FALSE(holds_for_page("/breaks", "Your break has begun.", {}));
   EXPECT_FALSE(holds_for_page("/limits", "Your limit holds from now on.", {pause}));
-  EXPECT_FALSE(holds_for_page("/payouts", "Your payout is on its way.",
+  EXPECT_FALSE(holds_for_page("/payouts", "Your payout is accepted.",
                               {lottery::Withdraw{"ada", "key", 100, "acct_1"}}));
 }
 
