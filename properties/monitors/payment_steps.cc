@@ -145,7 +145,9 @@ class PaymentSteps final : public Monitor {
       return body.value(rpc::Json::json_pointer("/data/object/" + name), rpc::Json());
     };
     const bool is_dispute = member("object") == "dispute";
-    require(context, answered.status < 500 || is_dispute,
+    const bool is_failed_refund = member("object") == "refund" &&
+                                  (member("status") == "failed" || member("status") == "canceled");
+    require(context, answered.status < 500 || is_dispute || is_failed_refund,
             "only a webhook that needs a call can fail");
     if (answered.status != 200 ||
         (!is_dispute && member("status") != "succeeded" && member("status") != "canceled")) {
