@@ -19,6 +19,9 @@ inline rpc::HttpResponse refused_because(std::string detail) {
 inline rpc::HttpResponse not_now() {
   return registry_error(503, "unavailable", "Too much is going on now. Please try again.");
 }
+inline rpc::HttpResponse signed_out() {
+  return registry_error(401, "sign_in", "You have signed out. Please sign in again.");
+}
 inline rpc::HttpResponse with_view(const AccountView& view) {
   return rpc::json_response(200, rpc::encode(view));
 }

@@ -35,11 +35,11 @@ Registry::Response Registry::pay_out(Asked asked, rpc::HttpRequest request) {
   request.body = body.dump();
   const std::string destination =
       hex_of(sha256(body.at("account").get<std::string>())).substr(0, 32);
-  const std::optional<Guard> known = co_await current_guard(asked);
-  if (!known) {
-    co_return not_now();
+  Guard guard;
+  const rpc::HttpResponse read = co_await read_guard(asked, &guard);
+  if (read.status != 200) {
+    co_return read;
   }
-  Guard guard = *known;
   if (std::ranges::count(guard.destinations, destination) > 0) {
     co_return co_await asked.api(std::move(request));
   }

@@ -151,9 +151,7 @@ env::awaitable<rpc::HttpResponse> Registry::answer(rpc::HttpRequest request, rpc
     state = co_await logins_.state(asked.login, api);
   }
   if (state != Logins::State::open) {
-    co_return state == Logins::State::unknown
-        ? not_now()
-        : registry_error(401, "sign_in", "You have signed out. Please sign in again.");
+    co_return state == Logins::State::unknown ? not_now() : signed_out();
   }
   if (is_ours) {
     asked.wish.name = user;
@@ -205,6 +203,9 @@ Registry::Response Registry::sign_in(Asked asked) {
   Guard guard;
   std::int64_t version = 0;
   const rpc::HttpResponse proof = co_await prove(asked, &guard, &version);
+  if (proof.status == 401) {  // read_guard() has ended the generation
+    co_return co_await sign_in(std::move(asked));
+  }
   if (proof.status == 200 && asked.deed == "sign-up" && guard.version == 0) {
     co_await make_first_codes(asked);
   }
@@ -217,17 +218,19 @@ Registry::Response Registry::prove(Asked asked, Guard* guard, std::int64_t* vers
   if (!attempts_.may_try(wish.name, env_.now())) {
     co_return too_many_tries();
   }
-  const std::optional<Guard> known = co_await current_guard(asked);
+  const rpc::HttpResponse read = co_await read_guard(asked, guard);
+  if (read.status == 401) {
+    co_return read;
+  }
   const Done checked = co_await accounts_.check(wish.name, wish.password, asked.api, version);
   if (checked == Done::refused) {
     probe::tracepoint(ProofJudged{wish.name, false});
     attempts_.note(wish.name, false, env_.now());
     co_return refused_because("Name and password do not fit together.");
   }
-  if (checked != Done::done || !known) {
+  if (checked != Done::done || read.status != 200) {
     co_return not_now();
   }
-  *guard = *known;
   follow_password(*guard, *version);
   if (!attempts_.may_try(wish.name, env_.now())) {  // many may have tried at once
     co_return too_many_tries();
@@ -368,23 +371,27 @@ Registry::Response Registry::shut_out_old_password(Asked asked, std::int64_t ver
 }
 
 // The server that has replaced the password may have failed before it could shut the old one out.
-// Then this request does that, and has to be repeated: it may be the thief's.
-env::awaitable<std::optional<Guard>> Registry::current_guard(Asked asked) {
-  std::optional<Guard> guard = co_await Accounts::guard(asked.wish.name, asked.api);
-  if (!guard || guard->next_password == 0) {
-    co_return guard;
+// Then this request does that, which also ends its own sign-in: it may be the thief's.
+Registry::Response Registry::read_guard(Asked asked, Guard* guard) {
+  const std::optional<Guard> stored = co_await Accounts::guard(asked.wish.name, asked.api);
+  std::optional<std::int64_t> version = 0;
+  if (stored && stored->next_password != 0) {
+    version = co_await Accounts::version(asked.wish.name, asked.api);
   }
-  const std::optional<std::int64_t> version =
-      co_await Accounts::version(asked.wish.name, asked.api);
-  if (!version || *version < guard->next_password) {
-    co_return version ? guard : std::nullopt;
+  if (!stored || !version) {
+    co_return not_now();
+  }
+  *guard = *stored;
+  if (guard->next_password == 0 || *version < guard->next_password) {
+    co_return with_view({});
   }
   const std::optional<std::int64_t> ended = co_await logins_.end_all(asked.wish.name, asked.api);
-  if (ended) {
-    follow_password(*guard, *version);
-    co_await keep(asked, *guard);
+  if (!ended) {
+    co_return not_now();
   }
-  co_return std::nullopt;
+  follow_password(*guard, *version);
+  const Done kept = co_await keep(asked, *guard);
+  co_return kept == Done::done ? signed_out() : not_now();
 }
 
 Registry::Response Registry::look_after(Asked asked) {
@@ -408,17 +415,20 @@ Registry::Response Registry::look_after(Asked asked) {
     co_return co_await show_first_codes(std::move(asked));
   }
   if (asked.deed == "guard") {
-    const std::optional<Guard> guard = co_await current_guard(asked);
+    Guard guard;
+    const rpc::HttpResponse read = co_await read_guard(asked, &guard);
+    if (read.status != 200) {
+      co_return read;
+    }
     // The offer of a refused form is in the user's app already. That of a factor in use is secret.
-    const bool is_renewed = guard && guard->salt.empty() && !asked.wish.salt.empty();
+    const bool is_renewed = guard.salt.empty() && !asked.wish.salt.empty();
     const std::string salt = is_renewed ? asked.wish.salt : nonce();
-    co_return guard ? with_view({"",
-                                 !guard->salt.empty(),
-                                 std::ssize(guard->codes),
-                                 {},
-                                 salt,
-                                 base32_of(secret_of(name, salt))})
-                    : not_now();
+    co_return with_view({"",
+                         !guard.salt.empty(),
+                         std::ssize(guard.codes),
+                         {},
+                         salt,
+                         base32_of(secret_of(name, salt))});
   }
   if (asked.deed == "password" || asked.deed == "codes" || asked.deed == "factor" ||
       asked.deed == "no-factor") {

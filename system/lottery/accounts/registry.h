@@ -98,8 +98,8 @@ class Registry {
   Response sign_in(Asked asked);
   Response recover(Asked asked);
   Response look_after(Asked asked);
-  // Also after a change of the password that was interrupted. Null: the ledger has not answered.
-  env::awaitable<std::optional<Guard>> current_guard(Asked asked);
+  // 200: `guard` is set. 401: it has completed a change of the password that was interrupted.
+  Response read_guard(Asked asked, Guard* guard);
   Response change(Asked asked);
   // `version`: of the new password. `wanted`: the guard that is to go with it.
   Response shut_out_old_password(Asked asked, std::int64_t version, Guard wanted);

@@ -63,9 +63,7 @@ const std::string kOwnersPassword = "that of the owner";
 constexpr int kCallsOfAChange = 12;
 
 bool signs_in(RegistryWorld& world, const std::string& password) {
-  const AccountWish wish{"ada", password, "", "", ""};
-  const int status = world.ask("sign-in", "", wish).response.status;
-  return (status == 503 ? world.ask("sign-in", "", wish).response.status : status) == 200;
+  return world.ask("sign-in", "", {"ada", password, "", "", ""}).response.status == 200;
 }
 
 int recover_with(RegistryWorld& world, const std::string& code, const std::string& password) {
