@@ -207,7 +207,8 @@ void OldPurchases::bring_back_for(const Command& command) {
   }
 }
 
-store::Database& OldPurchases::show(const std::vector<store::ArchivedRow>& rows) {
+store::Database& OldPurchases::show(const std::vector<store::ArchivedRow>& rows,
+                                    bool with_transfers) {
   if (shown_) {
     shown_->run("ROLLBACK");
   } else {
@@ -215,7 +216,8 @@ store::Database& OldPurchases::show(const std::vector<store::ArchivedRow>& rows)
   }
   shown_->run("BEGIN");
   for (const store::ArchivedRow& row : rows) {
-    if (row.table != kOwnTransfer.table && row.table != kOwnAccount.table) {  // nobody reads those
+    // No read needs the accounts.
+    if (row.table != kOwnAccount.table && (with_transfers || row.table != kOwnTransfer.table)) {
       row.insert_into(*shown_);
     }
   }
@@ -224,7 +226,7 @@ store::Database& OldPurchases::show(const std::vector<store::ArchivedRow>& rows)
 
 store::Database* OldPurchases::look_at(std::string_view name) {
   const std::vector<store::ArchivedRow> rows = rows_named_in(name);
-  return rows.empty() ? nullptr : &show(rows);
+  return rows.empty() ? nullptr : &show(rows, true);
 }
 
 void OldPurchases::add_tickets(std::string_view draw, std::int64_t first, std::int64_t last,
@@ -237,7 +239,8 @@ void OldPurchases::add_tickets(std::string_view draw, std::int64_t first, std::i
       first, last);
   std::vector<TicketRow>& all = found.rows;
   while (blocks.step()) {
-    store::Database& block = show(archive_.block_of(name(), blocks.integer(0)).between(0, moved()));
+    store::Database& block =
+        show(archive_.block_of(name(), blocks.integer(0)).between(0, moved()), false);
     std::ranges::move(tickets_in(block, draw, first, last).rows, std::back_inserter(all));
   }
   std::ranges::sort(all, {}, &TicketRow::number);

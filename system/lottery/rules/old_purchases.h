@@ -44,7 +44,7 @@ class OldPurchases final : public Shelf {
   void take_rows_of(const Purchase& purchase, const Draw& draw, store::PackedRows& rows);
   std::vector<store::ArchivedRow> rows_named_in(std::string_view name);
   void bring_back(std::string_view name);
-  store::Database& show(const std::vector<store::ArchivedRow>& rows);
+  store::Database& show(const std::vector<store::ArchivedRow>& rows, bool with_transfers);
 
   Draws& draws_;
   PurchaseTable& purchases_;

@@ -55,7 +55,7 @@ class RetirementTest : public testing::Test {
     std::string all =
         rpc::encode(state.tickets("d", 0, 1000)) + rpc::encode(state.tickets("d", 171, 99)) +
         rpc::encode(state.outbox(70, 100)) + rpc::encode(state.topic("user:ann", kBought - 100)) +
-        rpc::encode(state.purchase_counts());
+        rpc::encode(state.purchase_counts()) + rpc::encode(state.history("ann", 0).value());
     for (const std::string& id : bought) {
       all += rpc::encode(state.purchase(id).value());
     }
