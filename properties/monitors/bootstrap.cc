@@ -99,10 +99,11 @@ class Bootstrap final : public Monitor {
     next.founders = {{own.self, own.known.number}};
     for (const auto& [id, answer] : own.answers) {
       const bool takes_part = standing_in(answer) == begun || standing_in(answer) == copied;
-      if (takes_part && (own.voters.contains(id) || (is_founder && answer.term != 0))) {
+      const bool names_own_disk = disks_in(answer)[own.self] == own.known.number;
+      if (own.voters.contains(id) ? takes_part || names_own_disk
+                                  : takes_part && is_founder && answer.term != 0) {
         next.founders = answer.founders;
-        next.standing = static_cast<std::uint64_t>(
-            disks_in(answer)[own.self] == own.known.number ? begun : lost);
+        next.standing = static_cast<std::uint64_t>(names_own_disk ? begun : lost);
         return next;
       }
       if (own.voters.contains(id) && standing_in(answer) == waiting) {

@@ -126,11 +126,13 @@ std::optional<std::vector<Founder>> Founders::judge(const Answers& answers) {
     const auto answer = answers.find(id);
     const bool answered = answer != answers.end();
     const bool is_voter = voters_.contains(id);
-    if (answered && has_begun(answer->second) &&
-        (is_voter || (is_founder && answer->second.term > 0))) {
-      const bool known = std::ranges::any_of(answer->second.founders, [&](const Founder& founder) {
-        return founder.id == self_ && founder.number == own_.number;
-      });
+    const bool known =
+        answered && std::ranges::any_of(answer->second.founders, [&](const Founder& founder) {
+          return founder.id == self_ && founder.number == own_.number;
+        });
+    // A founder that has lost its log at once is the only one who knows of the beginning.
+    if ((known && is_voter) || (answered && has_begun(answer->second) &&
+                                (is_voter || (is_founder && answer->second.term > 0)))) {
       probe::hit_if<"replica.disk_was_lost">(!known);
       become(known ? Standing::begun : Standing::lost, answer->second.founders);
       return std::nullopt;

@@ -5,7 +5,7 @@
 //
 // So each new disk draws a number, and its member takes no part yet. The founder, which is the
 // member with the smallest id, begins the service when all other voters have told it that they are
-// new as well. It remembers their numbers. Every member that has begun passes them on: who finds
+// new as well. It remembers their numbers. Every member that knows them passes them on: who finds
 // his own number there is one of the first; for everybody else who is new, the disk was lost.
 //
 // Who has lost his disk has forgotten his vote. But whoever asked for it has stored the term

@@ -171,6 +171,24 @@ TEST_F(FoundersTest, AServiceBeginsWhenAllVotersAreThere) {
       [&] { return votes(cluster, 1) && votes(cluster, 2) && votes(cluster, 3); }, seconds(5)));
 }
 
+// At one of these moments only the founder knows that the service has begun.
+TEST(Founders, OutliveTheLossOfTheFoundersLogWhileTheyBegin) {
+  for (std::uint64_t step = 0; step < 40; ++step) {
+    Cluster cluster(step + 1, {});
+    cluster.run_for(milliseconds(10 * static_cast<std::int64_t>(step)));
+    cluster.host(1).stop(simnet::StopKind::process);
+    for (const char* file : {"log-1", "log-2", "log-head"}) {
+      cluster.host(1).disk().lose_file(file);
+    }
+    cluster.safety.may_be_damaged(1);
+    cluster.host(1).boot();
+    ASSERT_TRUE(
+        cluster.run_until([&] { return cluster.leader() != 0 && votes(cluster, 1); }, seconds(20)))
+        << step;
+    EXPECT_EQ(cluster.safety.violations(), std::vector<std::string>()) << step;
+  }
+}
+
 // A crash at any moment of the beginning leaves members that begin all the same.
 TEST(Founders, OutliveCrashesWhileTheyBegin) {
   for (std::uint64_t step = 0; step < 40; ++step) {
