@@ -264,11 +264,12 @@ void add_upgrades(std::vector<trial::Step>& steps, const Installation& installat
   }
 }
 
+constexpr std::int64_t kRestart_ms = 3000;
+constexpr std::int64_t kLastStep_ms = 59'000;
+
 // An app server of 0.1.0 waits long before it calls a bank again that was away, so operators are
 // told to upgrade the bank last. Steps that come too late for the run are left out.
 void upgrade_bank_last(std::vector<trial::Step>& steps) {
-  constexpr std::int64_t kRestart_ms = 3000;
-  constexpr std::int64_t kLastStep_ms = 59'000;
   std::int64_t apps_ms = 0;
   std::int64_t bank_ms = kLastStep_ms;
   for (const trial::Step& step : steps) {
@@ -281,6 +282,14 @@ void upgrade_bank_last(std::vector<trial::Step>& steps) {
         step.with.value("server", "") == "bank" ? std::max(apps_ms, bank_ms) - bank_ms : 0;
   }
   std::erase_if(steps, [](const trial::Step& step) { return step.at_ms > kLastStep_ms; });
+}
+
+// A server of 0.1.0 gives no backup, so the random times alone leave many runs without one.
+void back_up_after_upgrades(std::vector<trial::Step>& steps) {
+  trial::Step backup = steps.front();
+  backup.at_ms = std::ranges::max(steps, {}, &trial::Step::at_ms).at_ms + kRestart_ms;
+  backup.at_ms = std::min(backup.at_ms, kLastStep_ms);
+  steps.push_back(std::move(backup));
 }
 
 }  // namespace
@@ -311,6 +320,7 @@ int main(int count, char** arguments) try {
              }
              if (!has_faults) {
                release::upgrade_bank_last(steps);
+               release::back_up_after_upgrades(steps);
                steps.push_back({0, release::kNoFaults});
              }
              return steps;
