@@ -128,10 +128,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/simnet/file_image.cc
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 drawproof_library(sim_env    simnet/env     DEPS simnet env)
 drawproof_library(faults     faults         DEPS simnet input)
-drawproof_library(kernel     simnet/guests  DEPS simnet)
-drawproof_library(guests     simnet/guests/modules DEPS kernel ${CMAKE_DL_LIBS})
-target_compile_definitions(drawproof_guests PRIVATE __NO_INLINE__)  # it replaces functions that glibc inlines
-target_link_options(drawproof_guests INTERFACE -rdynamic)  # guests find its functions before the C library's
+drawproof_library(guests     simnet/guests  DEPS simnet)
 include(simnet/guests/guest.cmake)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   include(simnet/guests/kernel/kernel.cmake)
@@ -163,9 +160,9 @@ drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input
 drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
 drawproof_library(tls        traces/tls     INTO cli DEPS traces OpenSSL::SSL)
 drawproof_library(compose    traces/compose INTO cli ROOMS checks init project
-  DEPS images tls trial kernel linearizability OpenSSL::Crypto ${YAML_LIBRARY})
+  DEPS images tls trial guests linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
-  if(NOT DRAWPROOF_SANITIZE)  # whose runtime replaces the same functions of the C library as guests
+  if(NOT DRAWPROOF_SANITIZE)  # guests do not run under it
     include(traces/trial/examples/examples.cmake)
   endif()
   foreach(hot simnet linearizability)  # programs of others and large histories wait for little else

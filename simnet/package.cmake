@@ -13,19 +13,15 @@ include(CMakePackageConfigHelpers)
 set(drawproof_cmake_dir ${CMAKE_INSTALL_LIBDIR}/cmake/drawproof)
 set(drawproof_source_dir ${CMAKE_INSTALL_DATADIR}/drawproof/source)
 
-# tests/demo builds only the program, and then `cmake --install` installs only that.
+# The program links the libraries, but they can be built without it.
 install(CODE [[
-  if(NOT CMAKE_INSTALL_COMPONENT AND
-     NOT (EXISTS "$<TARGET_FILE:drawproof_trial>" AND EXISTS "$<TARGET_FILE:drawproof_guests>"))
-    message(STATUS "Without the libraries, because the targets trial and guests are not built")
-    set(CMAKE_INSTALL_COMPONENT program)
-  elseif(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS "$<TARGET_FILE:drawproof>")
+  if(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS "$<TARGET_FILE:drawproof>")
     message(STATUS "Without the program, because the target drawproof is not built")
     set(CMAKE_INSTALL_COMPONENT simnet)
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet kernel guests probe input faults traces calls runs aim tools fuzz script story run_diff terminal view exports
+set(drawproof_installed simnet guests probe input faults traces calls runs aim tools fuzz script story run_diff terminal view exports
   model exhaustive orders search shrink_driver commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses

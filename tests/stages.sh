@@ -161,7 +161,7 @@ planted_bugs() {
 }
 
 needs_x86() {
-  [[ "$(uname -m)" == x86_64 ]] || { echo "On this processor only modules are guests" && exit 77; }
+  [[ "$(uname -m)" == x86_64 ]] || { echo "Guests need an x86-64 processor" && exit 77; }
 }
 
 # release_universes TRIAL SEEDS: the program that people install, as a guest.

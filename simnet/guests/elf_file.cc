@@ -95,19 +95,6 @@ std::vector<Elf64_Phdr> ElfFile::parts(std::uint32_t type) const {
   return found;
 }
 
-bool ElfFile::is_library() const {
-  for (const Elf64_Phdr& part : parts(PT_DYNAMIC)) {
-    const Elf64_Dyn* entry = nullptr;
-    for (std::size_t i = 0;
-         (entry = at<Elf64_Dyn>(part.p_offset, i)) != nullptr && entry->d_tag != DT_NULL; ++i) {
-      if (entry->d_tag == DT_FLAGS_1 && (entry->d_un.d_val & DF_1_PIE) != 0) {
-        return false;
-      }
-    }
-  }
-  return header() != nullptr && header()->e_type == ET_DYN && parts(PT_INTERP).empty();
-}
-
 std::string ElfFile::function_at(std::uint64_t offset) const {
   const Elf64_Shdr* symbols = section(".symtab");
   symbols = symbols != nullptr ? symbols : section(".dynsym");

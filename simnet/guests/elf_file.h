@@ -25,7 +25,6 @@ class ElfFile {
   std::vector<Elf64_Phdr> parts(std::uint32_t type) const;
   // Fewer where the file ends.
   std::string_view bytes(std::uint64_t offset, std::uint64_t size) const;
-  bool is_library() const;
   // Also those that are hidden from the loader. Empty: there is none at this place.
   std::string function_at(std::uint64_t offset) const;
 

@@ -67,7 +67,7 @@ struct Opening {
 };
 
 struct Program {
-  std::string file;                         // a program, a script, or a module (guest.cmake)
+  std::string file;                         // a program or a script
   std::vector<std::string> arguments = {};  // without the program's name
   std::string input = {};                   // for its standard input
   bool input_ends = true;  // false: whoever reads on waits for ever, as for a person who is silent
@@ -80,8 +80,6 @@ struct Program {
   int patience_s = 20;
   // Null: never, but on_failure in a trial.
   std::optional<Restart> restart = {};
-
-  // The rest is not for modules.
   // Entries such as "LANG=C". Null: that of the real process.
   std::optional<std::vector<std::string>> environment = {};
   // Put on the disk before each start unless they are there, by path. A folder ends with "/".
@@ -163,7 +161,7 @@ inline bool never_waits(std::string_view abort) {
   return abort.starts_with("it computes for ever") || abort.starts_with("it spins");
 }
 
-// One start of a guest that is no module.
+// One start of a guest.
 class Started {
  public:
   // `code`: of its exit; 128 and the signal that has ended it; 127: it cannot start.
@@ -212,9 +210,6 @@ class Started {
 // For a task of the host, which keeps the result until it stops. `restart` has no effect. Errors:
 // std::runtime_error if it cannot be loaded.
 std::shared_ptr<Started> start_program(simnet::Host& host, const Program& program);
-
-// Guests keep real files open, and each start of a module keeps one until this real process ends.
-void allow_many_descriptors();
 
 // A shared library with the functions that Antithesis's SDKs look for in libvoidstar.so. It
 // appends their messages to kAssertionsPath.

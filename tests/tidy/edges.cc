@@ -182,11 +182,7 @@ const Module kModules[] = {
       "system/store/backup_source.h"},
      {}},
     {"simnet", {kInvariant}, {"boost", "sqlite3.h", "xxhash.h"}},
-    // The released paths of the modules' headers lead into their folder.
-    {"simnet/guests",
-     {"simnet", "simnet/guests/modules", kInvariant},
-     {"boost", "sqlite3.h", "elfutils"}},
-    {"simnet/guests/modules", {"simnet", "simnet/guests", kInvariant}, {"boost", "sqlite3.h"}},
+    {"simnet/guests", {"simnet", kInvariant}, {"boost", "sqlite3.h", "elfutils"}},
     {"simnet/env", {"simnet", "system/env"}, {"boost", "sqlite3.h"}},
     {"faults", {"simnet", "system/input"}, {"boost", "nlohmann"}},
     {"traces", {"simnet", "simnet/guests/real_state.h", "faults", "system/input"}, {"nlohmann"}},

@@ -1,5 +1,5 @@
 // A payment provider as a machine of a trial: `drawproof bank`, which runs as a guest. Other
-// machines reach it as http://bank:12111. It needs x86-64, as all guests do that are not modules.
+// machines reach it as http://bank:12111. It needs x86-64, as all guests do.
 //
 //   trial::add_bank(run, "/usr/local/bin/drawproof", {"--faults", "charged_then_silent"});
 #pragma once

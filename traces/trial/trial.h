@@ -129,7 +129,7 @@ struct Trial {
   // The words for its events (Run::happened) and properties, and the tables beside its timeline.
   story::Narration narration = {};
   // True: a run may be resumed in a fork() of its process, which makes explanations and the
-  // debugger faster. Guests are copied along. Not for a scene with modules, threads or real files.
+  // debugger faster. Guests are copied along. Not for a scene with threads or real files.
   bool may_fork = false;
   // Where SARIF reports place its findings: by default, where its braces stand.
   std::source_location defined_at = std::source_location::current();

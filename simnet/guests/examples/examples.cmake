@@ -1,4 +1,4 @@
-# Programs that know nothing of the simulation, each also as a module.
+# Programs that know nothing of the simulation.
 file(GLOB guest_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/examples/*.cc)
 foreach(source ${guest_sources})
   get_filename_component(program ${source} NAME_WE)
@@ -8,6 +8,5 @@ foreach(source ${guest_sources})
   if(NOT TARGET ${program})
     drawproof_guest(${program} LIBRARIES ${program}_code)
   endif()
-  drawproof_guest(${program}-module MODULE LIBRARIES ${program}_code)
-  add_dependencies(tests_guests ${program} ${program}-module)
+  add_dependencies(tests_guests ${program})
 endforeach()

@@ -2,14 +2,11 @@
 //
 // usage: offender WHAT
 #include <sys/msg.h>
-#include <sys/select.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #undef NDEBUG
 #include <cassert>
 #include <cerrno>
-#include <chrono>
 #include <cstdlib>
 #include <iostream>
 #include <random>
@@ -43,30 +40,18 @@ int main(int, char** arguments) {
     std::abort();
   } else if (what == "exit") {
     std::exit(7);
-  } else if (what == "fork") {
-    ::fork();
   } else if (what == "deep") {
     return fill_stack(5000);
   } else if (what == "queue") {
     std::cout << "begins" << std::endl;
     ::msgget(IPC_PRIVATE, 0600);
-  } else if (what == "select") {
-    ::select(1, nullptr, nullptr, nullptr, nullptr);
   } else if (what == "peek") {
     char byte = 0;
     const int udp = ::socket(AF_INET, SOCK_DGRAM, 0);
     return ::recv(udp, &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 ? errno : 0;
   } else if (what == "compute") {
     count_for_ever();
-  } else if (what == "system") {
-    std::cout << std::system("true");
-  } else if (what == "exec") {
-    ::execl("/bin/true", "true", nullptr);
   } else if (what == "assert") {
     assert(what == "never");
-  } else if (what == "spin") {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(1);
-    while (std::chrono::steady_clock::now() < end) {
-    }
   }
 }

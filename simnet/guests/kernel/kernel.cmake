@@ -1,4 +1,4 @@
-# Adds the simulated kernel to the library `kernel`, with the images of stub/ and the names of system calls.
+# Adds the simulated kernel to the library `guests`, with the images of stub/ and the names of system calls.
 file(GLOB core_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/*.cc)
 file(GLOB calls_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/calls/*.cc)
 file(GLOB files_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/simnet/guests/kernel/files/*.cc)
@@ -43,8 +43,8 @@ add_custom_command(OUTPUT ${generated} COMMAND ${CMAKE_COMMAND} -E copy ${genera
   VERBATIM
   DEPENDS drawproof_guests_stub drawproof_guests_vdso drawproof_guests_preload drawproof_guests_voidstar ${generated}.in)
 set_source_files_properties(${generated} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_sources(drawproof_kernel PRIVATE ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
+target_sources(drawproof_guests PRIVATE ${core_sources} ${calls_sources} ${files_sources} ${memory_sources} ${net_sources}
   ${generated})
-target_compile_definitions(drawproof_kernel PRIVATE DRAWPROOF_KERNEL)
+target_compile_definitions(drawproof_guests PRIVATE DRAWPROOF_KERNEL)
 find_library(DW_LIBRARY dw REQUIRED)
-target_link_libraries(drawproof_kernel PUBLIC ${DW_LIBRARY})
+target_link_libraries(drawproof_guests PUBLIC ${DW_LIBRARY})

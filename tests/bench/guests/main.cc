@@ -1,4 +1,4 @@
-// How fast guests run, as programs and as modules: the table of docs/reference/measurements.md.
+// How fast guests run: the table of docs/reference/measurements.md.
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
@@ -47,7 +47,7 @@ void measure(const Workload& workload, const std::string& file) {
 
 int main(int, char** arguments) {
   const std::filesystem::path folder = std::filesystem::absolute(arguments[0]).parent_path();
-  std::puts("| guests, in one real second | programs | modules |\n|---|---|---|");
+  std::puts("| guests | in one real second |\n|---|---|");
   for (const Workload& workload :
        {Workload{"two hosts exchange bytes", {"pong", "ping"}, 3, 0, false},
         Workload{"eight threads wake each second", {"workers"}, 2, 2, false},
@@ -55,7 +55,6 @@ int main(int, char** arguments) {
         Workload{"a start each second", {"idle"}, 0, 0, true}}) {
     std::printf("| %s |", workload.name);
     measure(workload, folder / "situations.guest");
-    measure(workload, folder / "situations-module.guest");
     std::puts("");
   }
 }

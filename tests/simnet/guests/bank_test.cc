@@ -1,5 +1,4 @@
 // `drawproof bank` as a machine of a trial, with the curl of this machine as the checkout.
-#ifdef __x86_64__
 #include "traces/trial/bank.h"
 
 #include <gtest/gtest.h>
@@ -56,4 +55,3 @@ TEST(BankInATrial, OneThatRepeatsWithoutAKeyPaysTwice) {
 
 }  // namespace
 }  // namespace bank_test
-#endif

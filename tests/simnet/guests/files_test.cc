@@ -41,21 +41,18 @@ class GuestFiles : public testing::Test {
 };
 
 TEST_F(GuestFiles, AreThoseOfTheHostsDisk) {
-  for (const char* program : {"files", "files-module"}) {
-    said_.clear();
-    simnet::World world(1);
-    const simnet::Host& host = add(world, program, {});
-    world.run_until(simnet::Time(1s));
-    EXPECT_EQ(said_,
-              "one two three 14\n"
-              "2 3 4\n"
-              "data/a.txt data/old/ data/old/c.txt 0\n"
-              "33TWO14007\n"
-              "40\n");
-    EXPECT_TRUE(const_cast<simnet::Host&>(host).disk().files().empty());
-    for (const simnet::Abort& abort : world.aborts()) {
-      ADD_FAILURE() << abort.what;
-    }
+  simnet::World world(1);
+  simnet::Host& host = add(world, "files", {});
+  world.run_until(simnet::Time(1s));
+  EXPECT_EQ(said_,
+            "one two three 14\n"
+            "2 3 4\n"
+            "data/a.txt data/old/ data/old/c.txt 0\n"
+            "33TWO14007\n"
+            "40\n");
+  EXPECT_TRUE(host.disk().files().empty());
+  for (const simnet::Abort& abort : world.aborts()) {
+    ADD_FAILURE() << abort.what;
   }
 }
 
@@ -74,7 +71,7 @@ TEST_F(GuestFiles, KeepAfterAPowerLossWhatWasSynced) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
       said_.clear();
       simnet::World world(seed);
-      simnet::Host& host = add(world, seed % 2 == 0 ? "counter" : "counter-module", {kind});
+      simnet::Host& host = add(world, "counter", {kind});
       for (int i = 1; i < 8; ++i) {
         world.at(simnet::Time(i * 2s),
                  [&] { host.stop_until(simnet::StopKind::power, world.now() + 1s); });
@@ -105,8 +102,7 @@ class GuestDatabase : public GuestFiles, public testing::WithParamInterface<Sett
   int lost(std::uint64_t seed) {
     said_.clear();
     simnet::World world(seed);
-    simnet::Host& host = add(world, seed % 2 == 0 ? "rows" : "rows-module",
-                             {GetParam().journal, GetParam().synchronous});
+    simnet::Host& host = add(world, "rows", {GetParam().journal, GetParam().synchronous});
     for (std::uint64_t i = 1; i <= 6; ++i) {
       world.at(simnet::Time(i * 2s), [&, i] {
         if (i % 3 == 0) {

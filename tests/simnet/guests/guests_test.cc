@@ -1,16 +1,11 @@
 // Programs that know nothing of the simulation run in it.
 #include <gtest/gtest.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include <cerrno>
-#include <csignal>
-#include <ctime>
 #include <map>
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
-#include "traces/runs/processes/apart.h"
 
 namespace guests {
 namespace {
@@ -18,10 +13,10 @@ namespace {
 using namespace std::chrono_literals;
 
 // A world whose hosts run guests, and what those have printed.
-class Guests : public ::testing::TestWithParam<std::string> {
+class Guests : public ::testing::Test {
  protected:
   std::string file_of(const std::string& program) {
-    return DRAWPROOF_BINARY_DIR "/" + program + GetParam() + ".guest";
+    return DRAWPROOF_BINARY_DIR "/" + program + ".guest";
   }
   simnet::Host& add(const std::string& host, const std::string& program,
                     std::vector<std::string> arguments, std::string input = {}) {
@@ -39,9 +34,8 @@ class Guests : public ::testing::TestWithParam<std::string> {
   std::map<std::string, std::string> output;
   std::map<std::string, int> ended;
 };
-INSTANTIATE_TEST_SUITE_P(Kinds, Guests, testing::Values("", "-module"));
 
-TEST_P(Guests, TalkToEachOther) {
+TEST_F(Guests, TalkToEachOther) {
   add("server", "echo_server", {"7"});
   add("client", "echo_client", {"server", "7"}, "one\ntwo\nthree\n");
   run_for(10s);
@@ -50,7 +44,7 @@ TEST_P(Guests, TalkToEachOther) {
   EXPECT_EQ(ended, (std::map<std::string, int>{{"client", 0}}));
 }
 
-TEST_P(Guests, BeginAnewAfterACrash) {
+TEST_F(Guests, BeginAnewAfterACrash) {
   simnet::Host& server = add("server", "echo_server", {"7"});
   add("client", "echo_client", {"server", "7"}, "one\ntwo\nthree\n");
   world.at(simnet::Time(1500ms),
@@ -63,33 +57,20 @@ TEST_P(Guests, BeginAnewAfterACrash) {
   EXPECT_EQ(output["server"], "connection 1\nconnection 1\n");
 }
 
-TEST_P(Guests, HaveThreadsLocksAndTimeouts) {
+TEST_F(Guests, HaveThreadsLocksAndTimeouts) {
   add("host", "pool", {});
   run_for(2h);
   EXPECT_EQ(output["host"], "sum 5050\n0 after 60 minutes\npromised 42\njoined 1\n");
   EXPECT_TRUE(ended.contains("host"));
 }
 
-TEST_P(Guests, ThatDieAreReportedAndStartAgain) {
-  const std::map<std::string, std::string> of_modules{
+TEST_F(Guests, ThatDieAreReportedAndStartAgain) {
+  const std::map<std::string, std::string> reasons{
       {"null", "killed by a signal: Segmentation fault, in main"},
-      {"throw", "an exception that nobody caught: nobody catches this"},
-      {"abort",
-       "abort() was called, for instance because of an exception that nobody caught, in main"},
-      {"fork", "it calls fork(), which is not simulated, in main"},
-      {"system", "it calls system(), which is not simulated, in main"},
-      {"exec", "it calls execv(), which is not simulated, in main"},
-      {"assert", "an assertion failed: what == \"never\", in main"},
-      {"select", "it calls select(), which is not simulated, in main"},
-      {"spin",
-       "it spins: 3000000 calls of the system while no time passed, the last one clock_gettime, in "
-       "main"}};
-  const std::map<std::string, std::string> of_programs{
-      {"null", of_modules.at("null")},
-      {"throw", of_modules.at("throw") + ", in main"},
+      {"throw", "an exception that nobody caught: nobody catches this, in main"},
       {"abort", "abort() was called, in main"},
-      {"assert", of_modules.at("assert")}};
-  for (const auto& [what, reason] : GetParam().empty() ? of_programs : of_modules) {
+      {"assert", "an assertion failed: what == \"never\", in main"}};
+  for (const auto& [what, reason] : reasons) {
     world.aborts().clear();
     simnet::Host& host = add("host-" + what, "offender", {what});
     run_for(500ms);
@@ -97,14 +78,13 @@ TEST_P(Guests, ThatDieAreReportedAndStartAgain) {
     EXPECT_EQ(world.aborts().front().what, reason);
     EXPECT_FALSE(host.up());
     run_for(600ms);
-    EXPECT_EQ(host.incarnation(), world.aborts().front().is_unsupported ? 1u : 2u);
-    EXPECT_EQ(world.aborts().front().is_unsupported,
-              !GetParam().empty() && reason.starts_with("it calls"));
+    EXPECT_EQ(host.incarnation(), 2u);
+    EXPECT_FALSE(world.aborts().front().is_unsupported);
     host.stop_until(simnet::StopKind::process, simnet::Time(24h));
   }
 }
 
-TEST_P(Guests, ThatComputeForEverDieWithTheirStack) {
+TEST_F(Guests, ThatComputeForEverDieWithTheirStack) {
   simnet::Host& host = world.add_host({"host", "here"});
   host.set_program(run({.file = file_of("offender"), .arguments = {"compute"}, .patience_s = 1}));
   host.boot();
@@ -115,42 +95,19 @@ TEST_P(Guests, ThatComputeForEverDieWithTheirStack) {
   EXPECT_TRUE(what.starts_with("it computes for ever")) << what;
 }
 
-TEST(GuestModules, LoseNoPatienceWhileTheProcessIsStopped) {
-  const auto work = [] {
-    const pid_t stopped = ::getpid();
-    if (::fork() == 0) {
-      ::usleep(200'000);
-      ::kill(stopped, SIGSTOP);
-      ::usleep(1'200'000);
-      ::kill(stopped, SIGCONT);
-      ::_exit(0);
-    }
-    simnet::World world{1};
-    simnet::Host& host = world.add_host({"host", "here"});
-    host.set_program(run({.file = DRAWPROOF_BINARY_DIR "/offender-module.guest",
-                          .arguments = {"compute"},
-                          .patience_s = 1}));
-    host.boot();
-    world.run_until(world.now() + 500ms);
-    ::wait(nullptr);
-    return std::to_string(world.aborts().size()) + (std::clock() < CLOCKS_PER_SEC ? " early" : "");
-  };
-  EXPECT_EQ(traces::Apart(work, 60).wait(), "1");
-}
-
-TEST_P(Guests, ThatCallExitHaveACode) {
+TEST_F(Guests, ThatCallExitHaveACode) {
   add("host", "offender", {"exit"});
   run_for(1s);
   EXPECT_EQ(ended["host"], 7);
 }
 
-TEST_P(Guests, PeekAtDatagramsOrAreToldThatTheyCannot) {
+TEST_F(Guests, PeekAtDatagrams) {
   add("host", "offender", {"peek"});
   run_for(1s);
-  EXPECT_EQ(ended["host"], GetParam().empty() ? EAGAIN : EOPNOTSUPP);
+  EXPECT_EQ(ended["host"], EAGAIN);
 }
 
-TEST_P(Guests, DrawRandomNumbersFromTheSeed) {
+TEST_F(Guests, DrawRandomNumbersFromTheSeed) {
   add("host", "offender", {"random"});
   add("other", "offender", {"random"});
   run_for(1s);
@@ -170,7 +127,7 @@ TEST_P(Guests, DrawRandomNumbersFromTheSeed) {
   EXPECT_EQ(output["host"], first);
 }
 
-TEST_P(Guests, GetTheSignalOfAnOperator) {
+TEST_F(Guests, GetTheSignalOfAnOperator) {
   simnet::Host& server = add("server", "echo_server", {"7"});
   run_for(1s);
   server.terminate(world.now() + 5s);

@@ -1,5 +1,4 @@
 // The simulated world is as harsh as Linux, and no harsher.
-#ifdef __x86_64__
 #include <gtest/gtest.h>
 
 #include <string>
@@ -17,11 +16,10 @@ struct Habit {
   const char* name;
   std::vector<Kind> faults;
   const char* mistake;
-  const char* guest = "habits.guest";
 };
 
 trial::Trial trial_of(const Habit& habit, const char* form) {
-  const guests::Program program{.file = std::string(DRAWPROOF_BINARY_DIR "/") + habit.guest,
+  const guests::Program program{.file = DRAWPROOF_BINARY_DIR "/habits.guest",
                                 .arguments = {habit.name, form}};
   const auto begin = [program](trial::Run& run) {
     const auto judge = [&run](simnet::Host& /*host*/, const std::string& line) {
@@ -54,18 +52,15 @@ TEST_P(Habits, TheCarelessFormIsCaught) {
 
 INSTANTIATE_TEST_SUITE_P(
     All, Habits,
-    testing::Values(
-        Habit{"sync", {Kind::disk_error, Kind::power_loss}, "a page is gone"},
-        Habit{"append", {Kind::disk_full}, "the log has another size"},
-        Habit{"append", {Kind::disk_full}, "the log has another size", "habits-module.guest"},
-        Habit{"list", {}, "the names have another order"},
-        Habit{"list", {}, "the names have another order", "habits-module.guest"},
-        Habit{"wait", {Kind::pause}, "the wait failed"}, Habit{"direct", {}, "no write is aligned"},
-        Habit{"reserve", {Kind::disk_full}, "there is no room"}),
+    testing::Values(Habit{"sync", {Kind::disk_error, Kind::power_loss}, "a page is gone"},
+                    Habit{"append", {Kind::disk_full}, "the log has another size"},
+                    Habit{"list", {}, "the names have another order"},
+                    Habit{"wait", {Kind::pause}, "the wait failed"},
+                    Habit{"direct", {}, "no write is aligned"},
+                    Habit{"reserve", {Kind::disk_full}, "there is no room"}),
     [](const testing::TestParamInfo<Habit>& each) {
       return each.param.name + std::to_string(each.index);
     });
 
 }  // namespace
 }  // namespace habits_test
-#endif

@@ -1,5 +1,4 @@
 // Nothing of the real machine makes two runs differ, and nothing of a guest reaches that machine.
-#ifdef __x86_64__
 #include <arpa/inet.h>
 #include <cpuid.h>
 #include <gtest/gtest.h>
@@ -134,4 +133,3 @@ TEST(Isolation, GuestsNeedNeitherRootNorTheRightToTrace) {
 
 }  // namespace
 }  // namespace guests_test
-#endif

@@ -1,5 +1,4 @@
 // Guests meet what Linux does, or are told what is missing.
-#ifdef __x86_64__
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -166,16 +165,12 @@ TEST(Kernel, RunsAProgramThatIsLinkedAtFixedAddresses) {
 
 TEST(Kernel, ChangesThreadsAtLocksAndAlwaysAlike) {
   Texts seen;
-  Texts seen_by_module;
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const std::string printed = Hosts({situation("race")}, seed).printed;
     EXPECT_EQ(Hosts({situation("race")}, seed).printed, printed);
     seen.insert(printed);
-    seen_by_module.insert(
-        Hosts({{DRAWPROOF_BINARY_DIR "/situations-module.guest", {"race"}}}, seed).printed);
   }
   EXPECT_EQ(seen, (Texts{"right\n", "lost an update\n"}));
-  EXPECT_EQ(seen_by_module, Texts{"right\n"});
 }
 
 trial::Trial alone(const guests::Program& program) {
@@ -237,4 +232,3 @@ TEST(GuestsInTrials, WhoHangsSaysWhere) {
 
 }  // namespace
 }  // namespace kernel_test
-#endif

@@ -1,5 +1,4 @@
 // Guests with several processes, and the faults that strike one of them.
-#ifdef __x86_64__
 #include <gtest/gtest.h>
 
 #include <set>
@@ -159,4 +158,3 @@ TEST(Processes, AForkBombMeetsALimit) {
 
 }  // namespace
 }  // namespace guests_test
-#endif

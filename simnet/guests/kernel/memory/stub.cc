@@ -84,9 +84,7 @@ Stub::Stub(std::shared_ptr<StubGroup> group, const Hints& hints)
     ::kill(process_, SIGKILL);
   }
   if (call(SYS_getppid, {}) < 0) {
-    throw Refusal{
-        "on a machine without Linux 5.9, seccomp or FSGSBASE, where only modules run "
-        "(drawproof_guest(... MODULE))"};
+    throw Refusal{"on a machine without Linux 5.9, seccomp or FSGSBASE"};
   }
 }
 

@@ -1,1 +1,0 @@
-#include "simnet/guests/modules/process.h"  // a release has installed it under this name
