@@ -148,7 +148,7 @@ struct Program {
   std::function<std::optional<Opening>(simnet::Host&, const simnet::TcpEnd&, std::string_view)>
       rewrite_opening = {};
   // True makes system calls faster. Only drawproof's own code may then run in the simulator's
-  // process, because RDTSC and CPUID stay forbidden there between the turns of the guest.
+  // process, because RDTSC stays forbidden there between the turns of the guest.
   bool is_simulator_alone = false;
   std::string more_hosts = {};  // lines for /etc/hosts
   // Ports of 127.0.0.1 that lead to a port of another host, as those that Docker publishes.

@@ -29,11 +29,7 @@ void Thread::live() {
   constexpr int kMostFaults = 1'000'000;  // in a row; each gives the guest its patience anew
   for (int faults = 0;;) {
     process.signals.deliver(*this);
-    if (process.kernel.program->is_simulator_alone) {
-      impose_lasting_bans();
-    } else {
-      impose_counter_ban();
-    }
+    impose_bans(process.kernel.program->is_simulator_alone);
     Counters& counters = process.kernel.scheduler.counters();
     const Trap trap = process.memory->stub().run(
         registers, counters, process.kernel.program->patience_s, spun_ > Duration());

@@ -7,9 +7,11 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <x86intrin.h>
 
 #include <filesystem>
 #include <fstream>
+#include <future>
 #include <sstream>
 
 #include "simnet/guests/kernel/memory/instructions.h"
@@ -58,6 +60,23 @@ TEST(Isolation, CpuidDeniesRandomNumbers) {
   EXPECT_EQ(registers[REG_RCX] & bit_RDRND, 0);
   EXPECT_NE(registers[REG_RDX] & bit_SSE2, 0);
   EXPECT_EQ(registers[REG_RIP], 2);
+}
+
+TEST(Isolation, CodeOfUsersMayStartProgramsAndThreadsAndAskTheProcessor) {
+  const auto ask_processor = [] { return __get_cpuid_max(0, nullptr) > 0 && __rdtsc() > 0; };
+  guests::Program program = shell("echo 1; echo 2; echo 3");
+  std::vector<bool> results;
+  program.on_output = [&](simnet::Host& /*host*/, std::string_view text) {
+    results.push_back(text == "1\n"   ? std::system("exit 0") == 0
+                      : text == "2\n" ? std::async(std::launch::async, ask_processor).get()
+                                      : ask_processor());
+  };
+  simnet::World world(1);
+  simnet::Host& host = world.add_host({"host", "here"});
+  host.set_program(guests::run(program));
+  host.boot();
+  world.run_until(simnet::Time(std::chrono::seconds(1)));
+  EXPECT_EQ(results, std::vector<bool>(3, true));
 }
 
 TEST(Isolation, AGuestChangesNoRealFileAndReachesNoRealPort) {

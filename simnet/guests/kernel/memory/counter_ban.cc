@@ -11,7 +11,8 @@ namespace guests::kernel {
 namespace {
 
 thread_local volatile bool is_counter_banned = false;
-thread_local volatile bool are_bans_lasting = false;  // implies is_counter_banned
+thread_local volatile bool is_counter_ban_lasting = false;
+thread_local volatile bool is_cpuid_banned = false;
 struct sigaction earlier_fault_handler;
 
 void set_counter_ban(bool is_banned) {
@@ -22,17 +23,18 @@ void set_counter_ban(bool is_banned) {
 }
 
 // The call fails on a processor that cannot make CPUID fault, where the stubs have no ban either.
-void set_lasting_bans(bool are_set) {
-  if (are_bans_lasting != are_set) {
-    are_bans_lasting = are_set;
-    system_call(SYS_arch_prctl, {ARCH_SET_CPUID, are_set ? 0U : 1U});
+void set_cpuid_ban(bool is_banned) {
+  if (is_cpuid_banned != is_banned) {
+    is_cpuid_banned = is_banned;
+    system_call(SYS_arch_prctl, {ARCH_SET_CPUID, is_banned ? 0U : 1U});
   }
-  set_counter_ban(are_set);
 }
 
 // The instruction is tried again. Any other fault then happens again, for the earlier handler.
 void on_own_fault(int number, siginfo_t* fault, void* /*context*/) {
-  const bool may_be_of_ban = is_counter_banned && fault->si_code == SI_KERNEL;
+  // A new thread inherits the ban, but not the variable.
+  is_cpuid_banned = system_call(SYS_arch_prctl, {ARCH_GET_CPUID}) == 0;
+  const bool may_be_of_ban = (is_counter_banned || is_cpuid_banned) && fault->si_code == SI_KERNEL;
   lift_all_bans();
   if (may_be_of_ban) {
     return;
@@ -56,9 +58,18 @@ void prepare_counter_ban() {
   }
 }
 
-void impose_counter_ban() { set_counter_ban(true); }
-void lift_counter_ban() { set_counter_ban(are_bans_lasting); }
-void impose_lasting_bans() { set_lasting_bans(true); }
-void lift_all_bans() { set_lasting_bans(false); }
+void impose_bans(bool is_lasting) {
+  is_counter_ban_lasting = is_lasting;
+  set_cpuid_ban(true);
+  set_counter_ban(true);
+}
+
+void lift_counter_ban() { set_counter_ban(is_counter_ban_lasting); }
+
+void lift_all_bans() {
+  is_counter_ban_lasting = false;
+  set_cpuid_ban(false);
+  set_counter_ban(false);
+}
 
 }  // namespace guests::kernel

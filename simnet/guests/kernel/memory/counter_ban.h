@@ -8,16 +8,13 @@ namespace guests::kernel {
 
 // Call this at each start of a guest: somebody may have set a handler for SIGSEGV since.
 void prepare_counter_ban();
-// If the simulator reads a real clock after all, that lifts the ban.
-void impose_counter_ban();
-// Call this before code of users runs, because a program that it starts would inherit the ban.
+// The bans last until lift_all_bans(), until the thread executes one of the two instructions, or
+// for a child until fork(). `is_lasting`: lift_counter_ban() does nothing, which saves two system
+// calls for each turn of a host. That REQUIRES that no code of users runs meanwhile.
+void impose_bans(bool is_lasting);
+// Call this before code of users runs. A program that it starts would inherit the ban of RDTSC,
+// whereas exec() ends that of CPUID.
 void lift_counter_ban();
-
-// Also forbids CPUID, and makes lift_counter_ban() do nothing, because lifting and imposing the
-// bans costs as much as a few turns save. They last until lift_all_bans(), until the thread
-// executes one of the two instructions, or for a child until fork(). REQUIRES: no code of users
-// runs meanwhile.
-void impose_lasting_bans();
 void lift_all_bans();
 
 }  // namespace guests::kernel
