@@ -7,14 +7,7 @@
 
 namespace simnet {
 
-HostContext::~HostContext() {
-  shut_down();
-  while (!ended_.alone()) {
-    auto* task = static_cast<Task*>(ended_.ring_next);
-    task->leave_ring();
-    Task::drop_entry(task);
-  }
-}
+HostContext::~HostContext() { shut_down(); }
 
 void HostContext::schedule(Time at, std::unique_ptr<Task> task) {
   if (!alive_) {

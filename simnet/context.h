@@ -42,13 +42,6 @@ class HostContext : public boost::asio::io_context {
     }
   }
 
-  // Keeps a disarmed task that owns its own memory until this context is destroyed, because until
-  // then something may still refer to it.
-  void keep_to_the_end(Task& task) {
-    task.add_entry();
-    task.join_ring(ended_);
-  }
-
   // Those that are queued or wait for something, in no particular order.
   const std::vector<Task*>& tasks() const { return tasks_; }
 
@@ -58,7 +51,6 @@ class HostContext : public boost::asio::io_context {
  private:
   Host& host_;
   std::vector<Task*> tasks_;
-  RingNode ended_;  // tasks from keep_to_the_end(), each with an entry
   bool alive_ = true;
   bool running_ = false;
 };

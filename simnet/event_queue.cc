@@ -10,7 +10,7 @@
 namespace simnet {
 namespace {
 
-constexpr std::size_t kNode_bytes = 256;  // fits most tasks, and a small actor with its frame
+constexpr std::size_t kNode_bytes = 256;  // fits most tasks
 
 }  // namespace
 

@@ -276,11 +276,6 @@ IoTaskPtr make_io_task(Handler&& handler, HostContext& context,
                        const asio::any_io_executor& otherwise, EventKind kind,
                        const MakeCancel& make_cancel) {
   using Held = std::decay_t<Handler>;
-  if constexpr (requires { typename Held::simnet_actor; }) {
-    if (IoTaskPtr own = handler.template begin<Details>(context, kind)) {
-      return own;  // ActorNode::cancel() can end it
-    }
-  }
   auto slot = asio::get_associated_cancellation_slot(handler);
   IoTaskPtr task;
   if constexpr (detail::kIsCoroutine<Held>) {

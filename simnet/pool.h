@@ -1,5 +1,5 @@
-// Memory for objects that a world creates and destroys millions of times: tasks, packets and frames
-// of actors. Blocks are cut from large slabs in the order of the requests, so objects that are
+// Memory for objects that a world creates and destroys millions of times: tasks and packets.
+// Blocks are cut from large slabs in the order of the requests, so objects that are
 // created together lie together. Each block begins at a cache line. Freed blocks are kept by size
 // and reused, last in first out. The slabs return to the system when the process ends. Addresses
 // have no influence on a run. Under AddressSanitizer every block comes from the system, so that use

@@ -4,9 +4,7 @@
 //
 // The context of a host lists the host's tasks, so that a crash can destroy what they hold
 // (handlers, and with them coroutine frames) while the queue still refers to the emptied task. A
-// pending operation is also linked into the ring of its socket or timer. A task that runs again and
-// again (an actor) stays listed. It is armed again for each wait, once no entry of an earlier wait
-// is left.
+// pending operation is also linked into the ring of its socket or timer.
 #pragma once
 
 #include <cstdint>
@@ -99,8 +97,6 @@ class Task : public RingNode {
   // It ran, or its host ended: there is nothing left to run.
   bool spent() const { return spent_; }
   void spend() { spent_ = true; }
-  // Stays in its context's list when it runs.
-  bool lasting() const { return lasting_; }
 
   // Whether entries refer to the task, in the event queue or among the waiting tasks of a host.
   bool queued() const { return entries_ != 0; }
@@ -119,14 +115,8 @@ class Task : public RingNode {
   EventKind kind = EventKind::world;
 
  protected:
-  // `warm_steps` has a bit for each step of warm() that does something. `lasting`: see lasting().
-  explicit Task(std::uint8_t warm_steps = 0, bool lasting = false)
-      : lasting_(lasting), warm_steps_(warm_steps) {}
-  // Makes a spent task able to run again. REQUIRES: it is linked and has no entry but the one that
-  // is running.
-  void arm() { spent_ = false; }
-  // The context, even if the task is spent. REQUIRES: the task was linked.
-  HostContext& home() const { return *context_; }
+  // `warm_steps` has a bit for each step of warm() that does something.
+  explicit Task(std::uint8_t warm_steps = 0) : warm_steps_(warm_steps) {}
 
  private:
   bool spent_ = false;
@@ -134,7 +124,6 @@ class Task : public RingNode {
   HostContext* context_ = nullptr;  // null: a task of the world
   std::vector<Task*>* living_ = nullptr;
   std::uint32_t place_ = 0;  // in living_
-  const bool lasting_;
   const std::uint8_t warm_steps_;
 };
 

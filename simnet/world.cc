@@ -156,9 +156,7 @@ void World::execute(Task& task) {
 void World::run_now(Task& task) {
   HostContext& context = *task.context();
   Host& host = context.host();
-  if (!task.lasting()) {
-    task.unlink();
-  }
+  task.unlink();
   task.spend();
   if (task.queued_again()) {
     queue_.count_spent();

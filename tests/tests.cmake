@@ -95,9 +95,6 @@ drawproof_tests(system/replica DEPS replica sim_env faults)
 drawproof_tests(system/lottery ROOMS * DEPS lottery sim_env)
 drawproof_tests(system/serve DEPS serve properties)
 drawproof_tests(simnet DEPS simnet)
-# Where simnet's own spawn and sleep_for are in sight they hide those of tests/support.
-file(GLOB actor_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/simnet/actor*_test.cc)
-set_source_files_properties(${actor_tests} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 drawproof_tests(simnet/net DEPS simnet)
 if(NOT DRAWPROOF_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)  # guests run nowhere else
   drawproof_tests(simnet/guests DEPS guests trial)

@@ -41,23 +41,20 @@ std::string number(double value, const char* unit) {
 
 void sleeps(std::size_t count, const std::string& what, const char* goal) {
   const double bare = bare_sleeps_per_second(count);
-  rated((what + " sleeping actors").c_str(), actor_sleeps_per_second(count), bare, goal);
   const double rate = sleeps_per_second(count);
-  rated((what + " sleeping awaitables").c_str(), rate, bare, "");
+  rated((what + " sleeping coroutines").c_str(), rate, bare, goal);
   rated("  against Asio's coroutines in the bare loop", rate, asio_sleeps_per_second(count), "");
 }
 
 void datagrams(std::size_t hosts, const std::string& what, const char* goal) {
   const double bare = bare_messages_per_second(hosts);
-  const std::string row = "datagrams of 64 bytes, " + what + " hosts, ";
-  rated((row + "actors").c_str(), actor_datagrams_per_second(hosts), bare, goal);
-  rated((row + "awaitables").c_str(), datagrams_per_second(hosts), bare, "");
+  const std::string row = "datagrams of 64 bytes, " + what + " hosts";
+  rated(row.c_str(), datagrams_per_second(hosts), bare, goal);
 }
 
 void print_table() {
   // First of all: later the pool holds what the other workloads have left.
   const double connection_bytes = bytes_per_connection();
-  const double actor_bytes = bytes_per_sleeping_actor();
   const double sleeper_bytes = bytes_per_sleeper();
   const double host_bytes = bytes_per_host();
   std::printf("| workload | simnet | bare loop | ratio | goal |\n|---|---|---|---|---|\n");
@@ -73,8 +70,7 @@ void print_table() {
   row("WebSocket round trip (Beast)", number(1e6 / websocket_round_trips_per_second(), "us"), "",
       "", "2.5 us");
   row("memory per idle connection pair", number(connection_bytes, "bytes"), "", "", "4,096");
-  row("memory per sleeping awaitable", number(sleeper_bytes, "bytes"), "", "", "1,024");
-  row("memory per sleeping actor", number(actor_bytes, "bytes"), "", "", "");
+  row("memory per sleeping coroutine", number(sleeper_bytes, "bytes"), "", "", "1,024");
   row("memory per idle host, 10,000 in one world", number(host_bytes, "bytes"), "", "", "");
 }
 
@@ -91,17 +87,12 @@ void register_all() {
     benchmark::RegisterBenchmark(name, report, measure)->Iterations(1);
   };
   add("sleep/1000", [] { return sleeps_per_second(1'000); });
-  add("sleep/1000/actors", [] { return actor_sleeps_per_second(1'000); });
   add("sleep/1000/bare", [] { return bare_sleeps_per_second(1'000); });
   add("sleep/1000/bare_asio", [] { return asio_sleeps_per_second(1'000); });
   add("sleep/100000", [] { return sleeps_per_second(100'000); });
-  add("sleep/100000/actors", [] { return actor_sleeps_per_second(100'000); });
   add("sleep/100000/bare", [] { return bare_sleeps_per_second(100'000); });
   add("sleep/1000000", [] { return sleeps_per_second(1'000'000); });
-  add("sleep/1000000/actors", [] { return actor_sleeps_per_second(1'000'000); });
   add("sleep/1000000/bare", [] { return bare_sleeps_per_second(1'000'000); });
-  add("datagram/5/actors", [] { return actor_datagrams_per_second(5); });
-  add("datagram/1000/actors", [] { return actor_datagrams_per_second(1'000); });
   add("datagram/5", [] { return datagrams_per_second(5); });
   add("datagram/5/bare", [] { return bare_messages_per_second(5); });
   add("datagram/1000", [] { return datagrams_per_second(1'000); });

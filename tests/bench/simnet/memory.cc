@@ -4,7 +4,6 @@
 #include <string>
 
 #include "simnet/net.h"
-#include "simnet/spawn.h"
 #include "simnet/world.h"
 #include "tests/bench/simnet/loops.h"
 #include "tests/bench/simnet/websocket.h"
@@ -72,17 +71,11 @@ double bytes_per(Start start) {
   return (used_bytes() - before) / kSleepers;
 }
 
-simnet::actor<> act_long() { co_await simnet::sleep_for(24h); }
-
 }  // namespace
 
 double bytes_per_sleeper() {
   return bytes_per(
       [](simnet::Host& host) { net::co_spawn(host.executor(), sleep_long(), net::detached); });
-}
-
-double bytes_per_sleeping_actor() {
-  return bytes_per([](simnet::Host& host) { simnet::spawn(host, act_long()); });
 }
 
 double bytes_per_connection() {

@@ -1,4 +1,4 @@
-// The simulated side of each comparison: Asio's coroutines (awaitable), and actors.
+// The simulated side of each comparison: Asio's coroutines.
 #pragma once
 
 #include <cstddef>
@@ -8,9 +8,7 @@
 namespace bench {
 
 double sleeps_per_second(std::size_t sleepers);
-double actor_sleeps_per_second(std::size_t sleepers);
 double datagrams_per_second(std::size_t hosts);
-double actor_datagrams_per_second(std::size_t hosts);
 double stream_messages_per_second(std::size_t hosts);
 double universes_per_second();
 
