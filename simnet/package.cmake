@@ -50,21 +50,8 @@ install(TARGETS drawproof_asio ${drawproof_installed} EXPORT drawproof_simnet
   ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/drawproof COMPONENT simnet)
 install(EXPORT drawproof_simnet NAMESPACE drawproof:: FILE drawproofSimnet.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/installed_headers.txt)
-file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/installed_headers.txt drawproof_headers REGEX "^[^#]")
-foreach(header ${drawproof_headers})
-  cmake_path(GET header PARENT_PATH folder)
-  cmake_path(GET header FILENAME name)
-  # A header that has moved is installed under its released name only, in place of the one that forwards to it.
-  file(STRINGS ${PROJECT_SOURCE_DIR}/${header} first_line LIMIT_COUNT 1)
-  if(first_line MATCHES "^#include \"(.+)\"  // a release has installed it under this name")
-    if(NOT CMAKE_MATCH_1 IN_LIST drawproof_headers)
-      set(header ${CMAKE_MATCH_1})
-    endif()
-  endif()
-  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/${folder} RENAME ${name}
-    COMPONENT simnet)
-endforeach()
+install(CODE "set(source [[${PROJECT_SOURCE_DIR}]])\nset(destination [[${CMAKE_INSTALL_INCLUDEDIR}]])" COMPONENT simnet)
+install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_headers.cmake COMPONENT simnet)
 install(FILES ${PROJECT_SOURCE_DIR}/simnet/guests/guest.cmake
   DESTINATION ${drawproof_cmake_dir} COMPONENT simnet)
 

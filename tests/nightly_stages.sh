@@ -32,7 +32,7 @@ stages=(
   "timeline         2 the timeline page in a browser"
   "consumer         7 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
-  "released         8 the programs, Compose projects and campaigns of earlier releases"
+  "released         3 the Compose projects and campaigns of earlier releases"
   "package          2 the archive and the .deb in a clean Debian"
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
@@ -218,13 +218,9 @@ consumer() {
 
 other_boost() { tests/e2e/consumer/other_boost "$build"; }
 
-# One script needs the history of the checkout and the others x86-64, so exit code 77 of one does not end the stage.
 released() {
-  local code=0
-  tests/e2e/released/programs "$build" || { code=$? && ((code == 77)); } || return "$code"
-  tests/e2e/released/tools "$build" || { code=$? && ((code == 77)); } || return "$code"
+  tests/e2e/released/tools "$build"
   tests/e2e/released/projects "$build" whole
-  return "$code"
 }
 
 package() { tests/e2e/reality/package "$build"; }

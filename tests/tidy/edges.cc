@@ -411,8 +411,8 @@ void check_include(const File& file, const Module& module, const Include& includ
     }
     return;
   }
-  const std::string header = resolved(include.target);
-  if (module.modules.contains(include.target) || module.modules.contains(header)) {
+  const std::string& header = include.target;
+  if (module.modules.contains(header)) {
     return;
   }
   const std::string target = module_of(header);
@@ -445,7 +445,7 @@ std::string module_of(std::string_view path) {
 Findings check_includes(const File& file) {
   Findings findings;
   const Module* module = find(module_of(file.path));
-  if (!is_cpp(file.path) || !forwarded_by(file).empty()) {
+  if (!is_cpp(file.path)) {
     return findings;
   }
   for (const Include& include : includes_of(file)) {

@@ -117,7 +117,7 @@ Findings check_dead_files(const std::vector<File>& files) {
     if (file.path.ends_with(".cc") && !compiled) {
       findings.push_back(file.path + " is compiled by no target");
     }
-    if (file.path.ends_with(".h") && !included.contains(file.path) && forwarded_by(file).empty()) {
+    if (file.path.ends_with(".h") && !included.contains(file.path)) {
       findings.push_back(file.path + " is included by nothing");
     }
   }

@@ -92,7 +92,7 @@ Findings check_folder_sizes(const std::vector<File>& files) {
   constexpr std::size_t kUnitsMax = 30;
   std::map<std::string, std::set<std::string>> units;
   for (const File& file : files) {
-    if (is_program_text(file.path) && forwarded_by(file).empty() &&
+    if (is_program_text(file.path) &&
         is_in_any(file.path, {"properties", "traces", "system/serve"})) {
       units[folder_of(file.path)].insert(file.path.substr(0, file.path.rfind('.')));
     }

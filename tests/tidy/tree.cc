@@ -71,17 +71,6 @@ std::vector<Include> includes_of(const File& file) {
   return found;
 }
 
-std::string forwarded_by(const File& file) {
-  const bool forwards = file.text.ends_with("// a release has installed it under this name\n");
-  return forwards ? includes_of(file).back().target : "";
-}
-
-std::string resolved(const std::string& target) {
-  const auto file = std::ranges::find(tree(), target, &File::path);
-  const std::string moved = file == tree().end() ? "" : forwarded_by(*file);
-  return moved.empty() ? target : moved;
-}
-
 int line_at(std::string_view text, std::size_t position) {
   return 1 + static_cast<int>(std::ranges::count(text.substr(0, position), '\n'));
 }

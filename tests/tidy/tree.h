@@ -29,12 +29,6 @@ struct Include {
 };
 std::vector<Include> includes_of(const File& file);
 
-// The header that has taken the place of a released one, to which this file only forwards. Empty:
-// it is no such file.
-std::string forwarded_by(const File& file);
-// The path of the header that an #include of `target` leads to, behind such a file.
-std::string resolved(const std::string& target);
-
 int line_at(std::string_view text, std::size_t position);
 std::string folder_of(std::string_view path);  // "" for a file at the root
 bool is_cpp(std::string_view path);

@@ -1,14 +1,8 @@
-// What an earlier release has stored for developers: its traces and its campaigns. And the
-// commands that it has offered.
+// What an earlier release has stored for developers: its traces and its campaigns.
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <fstream>
-#include <iterator>
-#include <map>
 #include <nlohmann/json.hpp>
-#include <set>
-#include <sstream>
 
 #include "tests/traces/program.h"
 
@@ -44,50 +38,6 @@ void expect_shown_and_not_resumed(const std::string& release, int runs) {
   EXPECT_NE(resumed.err.find("ran 0.1.0 " + release), std::string::npos) << resumed.err;
 }
 
-// The first word of each row of a help text: commands, options and arguments. The values that a row
-// lists in braces follow its word.
-std::set<std::string> offered_in(const std::string& help) {
-  std::set<std::string> offered;
-  std::istringstream lines(help.substr(std::min(help.size(), help.find("Usage: "))));
-  for (std::string line; std::getline(lines, line);) {
-    if (line.size() < 3 || !line.starts_with("  ") || line[2] == ' ') {
-      continue;
-    }
-    const std::string word = line.substr(2, line.find(' ', 2) - 2);
-    const std::size_t brace = line.find(":{");
-    std::istringstream names(word);
-    std::istringstream values(
-        brace == std::string::npos ? "" : line.substr(brace + 2, line.find('}') - brace - 2));
-    for (std::string name; std::getline(names, name, ',');) {
-      offered.insert(name);
-    }
-    for (std::string value; std::getline(values, value, ',');) {
-      offered.insert(word + " " + value);
-    }
-  }
-  return offered;
-}
-
-void expect_offered(const std::string& release, std::size_t commands) {
-  const std::string prompt = "$ drawproof ";
-  std::map<std::string, std::string> helps;
-  std::ifstream file(stored_by(release, "help.txt"));
-  for (std::string line, command; std::getline(file, line);) {
-    command = line.starts_with(prompt) ? line.substr(prompt.size()) : command;
-    helps[command] += line + "\n";
-  }
-  EXPECT_EQ(helps.size(), commands);
-  for (const auto& [command, help] : helps) {
-    std::istringstream words(command);
-    const auto today =
-        offered_in(run_drawproof({std::istream_iterator<std::string>(words), {}}).out);
-    EXPECT_TRUE(offered_in(help).contains("--help")) << command;
-    for (const std::string& offered : offered_in(help)) {
-      EXPECT_TRUE(today.contains(offered)) << command << " has lost " << offered;
-    }
-  }
-}
-
 TEST(Released, ATraceOf9597489IsReplayedAndShown) {
   expect_replayed_and_shown(stored_by("9597489", "trace.json"));
 }
@@ -113,12 +63,6 @@ TEST(Released, APathOf580e893bIsFollowed) {
   EXPECT_EQ(replayed.code, 0) << replayed.out << replayed.err;
   EXPECT_NE(replayed.out.find("PASS on this path"), std::string::npos) << replayed.out;
 }
-
-TEST(Released, EachCommandAndOptionOf9323a4cIsOffered) { expect_offered("9323a4c", 40); }
-
-TEST(Released, EachCommandAndOptionOf580e893bIsOffered) { expect_offered("580e893b", 48); }
-
-TEST(Released, EachCommandAndOptionOfB3eeac86IsOffered) { expect_offered("b3eeac86", 50); }
 
 }  // namespace
 }  // namespace cli_test

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "traces/fuzz/search/corpus_tables.h"
+#include "traces/fuzz/corpus_tables.h"
 
 namespace commands {
 

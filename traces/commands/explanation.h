@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "traces/commands/futures.h"
+#include "traces/explain/futures.h"
 #include "traces/story/story.h"
 #include "traces/story/words.h"
 

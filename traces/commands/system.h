@@ -14,9 +14,9 @@
 
 #include "faults/nemesis.h"
 #include "traces/fuzz/reports.h"
-#include "traces/fuzz/worker.h"
 #include "traces/reader.h"
-#include "traces/shrinking.h"
+#include "traces/runs/worker.h"
+#include "traces/shrink/shrinking.h"
 #include "traces/story/story.h"
 #include "traces/terminal/difference.h"
 #include "traces/terminal/exit_code.h"

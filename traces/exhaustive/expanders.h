@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "properties/model/model.h"
-#include "traces/channel.h"
+#include "traces/runs/processes/channel.h"
 
 namespace exhaustive {
 

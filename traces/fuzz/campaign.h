@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "traces/fuzz/campaign_file.h"
+#include "traces/fuzz/corpus_tables.h"
 #include "traces/fuzz/evidence.h"
 #include "traces/fuzz/finding.h"
-#include "traces/fuzz/search/corpus_tables.h"
 
 namespace fuzz {
 

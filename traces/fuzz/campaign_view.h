@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "traces/fuzz/corpus_tables.h"
 #include "traces/fuzz/evidence.h"
 #include "traces/fuzz/finding.h"
-#include "traces/fuzz/search/corpus_tables.h"
 #include "traces/fuzz/sqlite.h"
 
 namespace fuzz {

@@ -10,7 +10,7 @@
 
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
-#include "traces/fuzz/search/corpus.h"
+#include "traces/search/seeds/corpus.h"
 
 namespace fuzz {
 

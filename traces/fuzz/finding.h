@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "traces/fuzz/ending.h"
+#include "traces/runs/ending.h"
 
 namespace fuzz {
 

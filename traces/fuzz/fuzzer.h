@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "traces/fuzz/campaign.h"
-#include "traces/fuzz/runs.h"
-#include "traces/fuzz/schedule.h"
-#include "traces/fuzz/search/guide.h"
+#include "traces/runs/runs.h"
+#include "traces/search/seeds/guide.h"
+#include "traces/search/seeds/schedule.h"
 
 namespace aim {
 struct Coverage;

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/fuzz/task.h"
+#include "traces/runs/task.h"
 
 namespace fuzz {
 

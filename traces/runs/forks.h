@@ -11,9 +11,9 @@
 #include <optional>
 #include <vector>
 
-#include "traces/channel.h"
-#include "traces/fuzz/task.h"
 #include "traces/live_run.h"
+#include "traces/runs/processes/channel.h"
+#include "traces/runs/task.h"
 
 namespace fuzz {
 

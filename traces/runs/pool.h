@@ -7,10 +7,10 @@
 #include <optional>
 #include <vector>
 
-#include "traces/fuzz/ending.h"
-#include "traces/fuzz/output.h"
-#include "traces/fuzz/worker.h"
-#include "traces/hang_watch.h"
+#include "traces/runs/ending.h"
+#include "traces/runs/processes/hang_watch.h"
+#include "traces/runs/processes/output.h"
+#include "traces/runs/worker.h"
 
 namespace fuzz {
 

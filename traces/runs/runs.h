@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "traces/fuzz/finding.h"
-#include "traces/fuzz/pool.h"
+#include "traces/runs/pool.h"
 
 namespace fuzz {
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "traces/blind_spot.h"
-#include "traces/fuzz/search/branch.h"
-#include "traces/fuzz/search/coverage.h"
+#include "traces/runs/branch.h"
+#include "traces/runs/coverage.h"
 #include "traces/trace.h"
 
 namespace fuzz {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/fuzz/ending.h"
+#include "traces/runs/ending.h"
 
 namespace fuzz {
 

@@ -17,7 +17,7 @@
 #include <optional>
 #include <vector>
 
-#include "traces/ddmin.h"
+#include "traces/shrink/ddmin.h"
 #include "traces/trace.h"
 
 namespace traces {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/shrink.h"
+#include "traces/shrink/shrink.h"
 
 namespace traces {
 

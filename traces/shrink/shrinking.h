@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "traces/apart.h"
 #include "traces/live_run.h"
 #include "traces/reader.h"
-#include "traces/shrink.h"
+#include "traces/runs/processes/apart.h"
+#include "traces/shrink/shrink.h"
 #include "traces/trace.h"
 
 namespace traces {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "traces/fuzz/search/branch.h"
+#include "traces/runs/branch.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

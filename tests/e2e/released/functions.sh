@@ -74,15 +74,6 @@ needs_guests() {
   [[ "$(uname -m)" == x86_64 && -x /usr/bin/python3 ]] || { echo "Compose projects need x86-64 and /usr/bin/python3" && exit 77; }
 }
 
-headers_are_installed() {  # LIST
-  local header
-  cmake --install "$build" --component simnet --prefix "$work/prefix" >/dev/null
-  while read -r header; do
-    [[ -f "$work/prefix/include/$header" ]] || fails "$header is no longer installed"
-  done <"$1"
-  echo "Each of its $(wc -l <"$1") headers is installed"
-}
-
 serve() {  # FOLDER OPTION...
   website="$(free_address)"
   operators="$(free_address)"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/rerun.h"
-#include "traces/replays.h"
+#include "traces/runs/processes/replays.h"
+#include "traces/runs/rerun.h"
 #include "traces/story/words.h"
 
 namespace commands::debug {

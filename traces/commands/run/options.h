@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "traces/commands/replay.h"
-#include "traces/commands/sweep.h"
+#include "traces/search/seeds/sweep.h"
 
 namespace commands {
 

@@ -5,8 +5,8 @@
 // JSON with the position and the processor time, and then a text.
 #pragma once
 
-#include "traces/channel.h"
-#include "traces/replays.h"
+#include "traces/runs/processes/channel.h"
+#include "traces/runs/processes/replays.h"
 
 namespace traces {
 

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/channel.h"
-#include "traces/shrinking.h"
+#include "traces/runs/processes/channel.h"
+#include "traces/shrink/shrinking.h"
 
 namespace traces {
 

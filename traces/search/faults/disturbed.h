@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "traces/commands/prove/moments.h"
+#include "traces/search/faults/moments.h"
 
 namespace commands {
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "simnet/random.h"
-#include "traces/fuzz/task.h"
+#include "traces/runs/task.h"
 
 namespace fuzz {
 

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "traces/fuzz/runs.h"
-#include "traces/fuzz/search/corpus.h"
+#include "traces/runs/runs.h"
+#include "traces/search/seeds/corpus.h"
 
 namespace fuzz {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "traces/fuzz/task.h"
+#include "traces/runs/task.h"
 
 namespace fuzz {
 

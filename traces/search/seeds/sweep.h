@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/fuzz/runs.h"
-#include "traces/fuzz/worker.h"
+#include "traces/runs/runs.h"
+#include "traces/runs/worker.h"
 #include "traces/trace.h"
 
 namespace commands {

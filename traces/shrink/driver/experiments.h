@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "traces/causes.h"
 #include "traces/commands/budget.h"
 #include "traces/commands/system.h"
-#include "traces/replays.h"
+#include "traces/runs/processes/replays.h"
+#include "traces/shrink/causes.h"
 
 namespace commands {
 

@@ -1,1 +1,0 @@
-#include "traces/explain/futures.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/search/stored/known_findings.h"  // a release has installed it under this name

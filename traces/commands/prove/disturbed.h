@@ -1,1 +1,0 @@
-#include "traces/search/faults/disturbed.h"  // a release has installed it under this name

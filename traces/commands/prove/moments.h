@@ -1,1 +1,0 @@
-#include "traces/search/faults/moments.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/runs/rerun.h"  // a release has installed it under this name

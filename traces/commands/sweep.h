@@ -1,1 +1,0 @@
-#include "traces/search/seeds/sweep.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/shrink/ddmin.h"  // a release has installed it under this name

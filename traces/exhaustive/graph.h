@@ -1,1 +1,0 @@
-#include "properties/model/graph.h"  // a release has installed it under this name

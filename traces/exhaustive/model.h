@@ -1,1 +1,0 @@
-#include "properties/model/model.h"  // a release has installed it under this name

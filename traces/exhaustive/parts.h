@@ -1,1 +1,0 @@
-#include "properties/model/parts.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/runs/processes/crash_report.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/runs/branch.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/search/seeds/corpus.h"  // a release has installed it under this name

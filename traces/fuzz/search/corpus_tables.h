@@ -1,1 +1,0 @@
-#include "traces/fuzz/corpus_tables.h"  // a release has installed it under this name

@@ -1,1 +1,0 @@
-#include "traces/runs/coverage.h"  // a release has installed it under this name

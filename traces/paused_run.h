@@ -1,1 +1,0 @@
-#include "traces/runs/processes/paused_run.h"  // a release has installed it under this name
