@@ -25,10 +25,10 @@ stages=(
   "release          2 ten universes with the installed program on twelve simulated machines"
   "release_bugs     8 bugs that only the real program has"
   "mishaps          6 40 fresh universes in which folders are emptied and backups are restored"
-  "upgrades         7 the traces of upgrades, and fresh upgrades from each release with and without faults"
+  "upgrades         5 the traces of upgrades, and fresh upgrades from the latest release with and without faults"
   "reality          3 more rounds with real processes, and fresh seeds"
   "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
-  "website          7 all browser suites of the lottery's website"
+  "website         10 all browser suites of the lottery's website"
   "timeline         2 the timeline page in a browser"
   "consumer         7 the installed package, and FetchContent"
   "other_boost      2 the installed package with another version of Boost"
@@ -37,7 +37,7 @@ stages=(
   "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
   "subjects         3 Debian's servers, and published bugs of libraries"
   "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          3 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
+  "compose          5 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
   "verdicts         1 exit codes of shops on PostgreSQL, with newman, and with k6, which needs micromamba"
   "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
   "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
@@ -182,14 +182,12 @@ release_bugs() {
 mishaps() { release_universes mishaps "$(fresh_seeds 40 1000)"; }
 
 upgrades() {
-  local trace commit options=(--findings "$build/findings" --hang-after 600)
+  local trace options=(--findings "$build/findings" --hang-after 600)
   for trace in tests/e2e/release/traces/*.json; do
-    upgrade 9597489 replay --quiet "$trace"
+    upgrade a46c9072 replay --quiet "$trace"
   done
-  for commit in 9597489 9323a4c 580e893b b3eeac86 a46c9072; do
-    upgrade "$commit" run --seeds "$(fresh_seeds 4 20)" "${options[@]}"
-    DRAWPROOF_NO_FAULTS=1 upgrade "$commit" run --seeds "$(fresh_seeds 2 3)" "${options[@]}"
-  done
+  upgrade a46c9072 run --seeds "$(fresh_seeds 8 40)" "${options[@]}"
+  DRAWPROOF_NO_FAULTS=1 upgrade a46c9072 run --seeds "$(fresh_seeds 4 10)" "${options[@]}"
 }
 
 reality() {

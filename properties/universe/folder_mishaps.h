@@ -14,7 +14,7 @@ namespace properties {
 
 // It was copied to another disk, so the replica cannot know that its files are the latest.
 inline constexpr std::string_view kFolderMoved = "folder.moved";
-// `drawproof downgrade` has put the log into the format of the first release.
+// The log has the format of the first release, as at the first start after an upgrade from that.
 inline constexpr std::string_view kLogDowngraded = "folder.log_downgraded";
 inline constexpr std::string_view kDatabaseDeleted = "folder.database_deleted";
 inline constexpr std::string_view kLogDeleted = "folder.log_deleted";
@@ -30,8 +30,7 @@ inline constexpr std::array kFolderMishaps{kFolderMoved,     kDatabaseDeleted, k
 // Those that the host's settings name.
 void delete_files_by_mishap(simnet::Host& host, env::Env& env);
 
-// With the steps of system/serve/backup/downgrade.cc. An error of the disk leaves it half done. S59
-// judges that no entry is lost.
+// For kLogDowngraded. An error of the disk leaves it half done. S59 judges that no entry is lost.
 void downgrade_log(simnet::Host& host, env::Env& env);
 
 }  // namespace properties

@@ -49,8 +49,7 @@ struct Sent {
 // its Raft messages tell the leader.
 env::Duration time_to_install(const Checkpoint& checkpoint);
 
-// `message` names the mark. Members of 9597489 never tell what they have, and get nothing: they
-// could not read today's state. Errors: store::Error.
+// `message` names the mark. Errors: store::Error.
 env::awaitable<Sent> send_snapshot(env::Env& env, env::Endpoint to, raft::Message message,
                                    std::shared_ptr<const Checkpoint> checkpoint);
 

@@ -96,7 +96,7 @@ DataFolder::DataFolder(std::string path, Use use) : path_(std::move(path)) {
   try {
     format_ = read_format();
     if (use == Use::serve && format_ != 3) {
-      write_format(3);
+      write_format();
     }
   } catch (...) {
     ::close(lock_);
@@ -116,14 +116,14 @@ int DataFolder::read_format() const {
   return format == kFormat ? 3 : format == kOlder ? 2 : 0;
 }
 
-void DataFolder::write_format(int format) {
-  const std::string_view mark = format == 2 ? kOlder : kFormat;
+void DataFolder::write_format() {
+  const std::string_view mark = kFormat;
   const auto size = static_cast<ssize_t>(mark.size());
   if (::pwrite(lock_, mark.data(), mark.size(), 0) != size || ::fsync(lock_) != 0 ||
       !sync_folder(path_)) {
     throw StartError(path_ + ": the folder cannot be written: " + std::strerror(errno));
   }
-  format_ = format;
+  format_ = 3;
 }
 
 void DataFolder::mark(const std::string& path) {

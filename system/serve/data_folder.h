@@ -14,9 +14,9 @@ class DataFolder {
   // Makes the folder if there is none, and keeps other processes out of it until destruction.
   // Errors: StartError when another process uses it, when it holds something else, or when it
   // cannot be written.
-  // With Use::look it must be there, and its mark stays as it is. Use::read also works where
-  // nothing can be written, and keeps out only those who write.
-  enum class Use { serve, look, read };
+  // With Use::read it must be there, and its mark stays as it is. That also works where nothing
+  // can be written, and keeps out only those who write.
+  enum class Use { serve, read };
   explicit DataFolder(std::string path, Use use = Use::serve);
   ~DataFolder();
   DataFolder(const DataFolder&) = delete;
@@ -29,7 +29,6 @@ class DataFolder {
 
   const std::string& path() const { return path_; }
   int format() const { return format_; }
-  void write_format(int format);  // 2 or 3
   // The names of the folders in it, sorted.
   std::vector<std::string> servers() const;
 
@@ -44,6 +43,7 @@ class DataFolder {
  private:
   // 0: it has none yet. Errors: StartError when another version has written the folder.
   int read_format() const;
+  void write_format();
 
   const std::string path_;
   int lock_ = -1;

@@ -72,11 +72,6 @@ void require_same_lottery(const std::string& folder, const Secrets& secrets) {
   }
 }
 
-bool was_restored(const std::string& folder) {
-  const std::string file = folder + "/" + kOriginFile;
-  return std::filesystem::exists(file) && read_file(file).find(kRestoreLine) != std::string::npos;
-}
-
 std::optional<std::string> restore_of(const std::string& folder, const Secrets& secrets) {
   const std::string file = folder + "/" + kOriginFile;
   const std::string text = std::filesystem::exists(file) ? read_file(file) : "";

@@ -30,8 +30,6 @@ void adopt(const std::string& data, const std::string& server, const Secrets& se
 // for paid.
 void require_same_age(const std::string& ledger, const std::string& bank);
 
-// Whether this folder of a server belongs to a lottery that was made from a backup.
-bool was_restored(const std::string& folder);
 // Secrets::restored of the lottery that has used this folder of a server last. Null: that was
 // another lottery, or the folder does not say.
 std::optional<std::string> restore_of(const std::string& folder, const Secrets& secrets);

@@ -13,15 +13,13 @@ void require_known(const Schema& schema, std::int64_t version) {
   }
 }
 
-void migrate(Database& database, const Schema& schema, std::int64_t wanted) {
+void migrate(Database& database, const Schema& schema) {
   std::int64_t version = version_of(database);
   require_known(schema, version);
-  while (version != wanted) {
-    const bool up = version < wanted;
-    const std::int64_t place = (up ? version++ : --version) - schema.oldest;
-    const Step& step = schema.steps.at(static_cast<std::size_t>(place));
+  while (version < schema.latest()) {
+    const Step& step = schema.steps.at(static_cast<std::size_t>(version++ - schema.oldest));
     Transaction transaction(database);
-    database.execute((up ? step.up : step.down).c_str());
+    database.execute(step.c_str());
     database.execute(("PRAGMA user_version = " + std::to_string(version)).c_str());
     transaction.commit();
   }

@@ -11,10 +11,7 @@
 
 namespace store {
 
-struct Step {
-  std::string up;         // statements that lead to this version from the one before
-  std::string down = {};  // and back, for a return to an earlier release
-};
+using Step = std::string;  // the statements that lead to a version from the one before
 
 struct Schema {
   std::string_view name;    // of the file, for errors
@@ -27,12 +24,9 @@ struct Schema {
 // 0: the database is new, or has never had one.
 std::int64_t version_of(Database& database);
 
-// Takes the steps, up or down, to the version `wanted`. Errors: store::Error; SQLITE_MISMATCH, with
-// nothing changed, when the database has a version that the schema does not know.
-void migrate(Database& database, const Schema& schema, std::int64_t wanted);
-inline void migrate(Database& database, const Schema& schema) {
-  migrate(database, schema, schema.latest());
-}
+// Takes the steps to the latest version. Errors: store::Error; SQLITE_MISMATCH, with nothing
+// changed, when the database has a version that the schema does not know.
+void migrate(Database& database, const Schema& schema);
 // Only the check of migrate().
 void require_known(const Schema& schema, std::int64_t version);
 

@@ -109,8 +109,7 @@ env::awaitable<std::vector<env::Result<LedgerReply>>> LedgerClient::propose(Prop
   co_return replies;
 }
 
-// EndPayments raises the format of the log, so it is sent only when there is something to end. A
-// ledger of an earlier release refuses it, and the command holds all the same.
+// EndPayments raises the format of the log, so it is sent only when there is something to end.
 env::awaitable<env::Result<LedgerReply>> LedgerClient::restrain(Command command,
                                                                 std::string customer,
                                                                 env::Instant deadline) {

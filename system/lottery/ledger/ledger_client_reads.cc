@@ -103,27 +103,7 @@ env::awaitable<env::Result<LedgerReply>> LedgerClient::conduct(std::string user,
 env::awaitable<env::Result<LedgerReply>> LedgerClient::history(std::string user,
                                                                Freshness freshness,
                                                                std::int64_t sequence) {
-  const std::int64_t index = freshness.level == kLinear ? kLatestIndex : freshness.watermark;
-  env::awaitable<env::Result<LedgerReply>> reading =
-      read("history", user, {}, std::move(freshness), sequence, Where::current());
-  env::Result<LedgerReply> page = co_await std::move(reading);
-  if (!page || page->status != 400 || sequence != 0) {
-    co_return page;
-  }
-  // A replica of an earlier release has only the latest rows, without their details.
-  const std::string topic = "user:" + user;
-  std::string of = topic;
-  env::Result<News> news = co_await this->topic(std::move(of), 0, index);
-  if (news && news->told.last > kTopicRowsMax) {
-    of = topic;
-    const std::int64_t latest = news->told.last - kTopicRowsMax;
-    news = co_await this->topic(std::move(of), latest, index);
-  }
-  if (!news) {
-    co_return news.error();
-  }
-  LedgerReply reply{{200, rpc::encode(news->told)}, news->index};
-  co_return reply;
+  return read("history", std::move(user), {}, std::move(freshness), sequence, Where::current());
 }
 
 env::awaitable<env::Result<ProviderView>> LedgerClient::provider(Where where) {

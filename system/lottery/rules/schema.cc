@@ -293,25 +293,16 @@ CREATE TABLE strays(
 // Version 8 had neither numbers of purchases nor hashes of keys, and one index less. The numbers
 // get the very text that an entry writes, because an audit compares the books of ledgers.
 store::Step to_version_9() {
-  return {std::string("ALTER TABLE meta RENAME TO meta_8;") + kMeta + kKeyHashes + kUsedUpJobs +
-              "INSERT INTO meta SELECT id, applied_index, last_now_us, settled_sequence,"
-              " (SELECT coalesce(group_concat(state || ' ' || purchases || ' ', ''), '') FROM"
-              "  (SELECT state, count(*) AS purchases FROM purchases GROUP BY state)) FROM meta_8;"
-              "DROP TABLE meta_8",
-          "ALTER TABLE meta DROP COLUMN purchases; DROP TABLE key_hashes; DROP INDEX jobs_used_up"};
+  return std::string("ALTER TABLE meta RENAME TO meta_8;") + kMeta + kKeyHashes + kUsedUpJobs +
+         "INSERT INTO meta SELECT id, applied_index, last_now_us, settled_sequence,"
+         " (SELECT coalesce(group_concat(state || ' ' || purchases || ' ', ''), '') FROM"
+         "  (SELECT state, count(*) AS purchases FROM purchases GROUP BY state)) FROM meta_8;"
+         "DROP TABLE meta_8";
 }
 
-store::Step to_version_10() {
-  return {std::string(store::Archive::kTables) + kArchiveTables,
-          "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
-          "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
-          "DROP INDEX draws_stepping"};
-}
+store::Step to_version_10() { return std::string(store::Archive::kTables) + kArchiveTables; }
 
-store::Step to_version_11() {
-  return {kPaymentTables,
-          "DROP TABLE provider; DROP TABLE payments; DROP TABLE disputes; DROP TABLE strays"};
-}
+store::Step to_version_11() { return kPaymentTables; }
 
 }  // namespace
 

@@ -414,7 +414,7 @@ env::awaitable<void> Worker::take_settlement(SettlementFile file, DueView due) {
   }
 }
 
-// What is not taken waits for the next round: a leader of release 0.2.0 refuses the command.
+// What is not taken waits for the next round.
 env::awaitable<void> Worker::report_unmatched() {
   for (auto row = unmatched_rows_.begin(); row != unmatched_rows_.end();) {
     Command stray = stray_of(row->second);

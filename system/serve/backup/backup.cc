@@ -76,8 +76,7 @@ env::awaitable<void> fetch_from(env::Env* env, Fetch* fetch) {
   env::Endpoint server{fetch->server, kBackupPort};
   env::Result<env::Stream> stream = co_await env->connect(std::move(server), kBackupSilence / 6);
   if (!stream) {
-    fetch->problem = "it does not run, cannot be reached, or is of release 0.1.0 (" +
-                     stream.error().message() + ")";
+    fetch->problem = "it does not run, or cannot be reached (" + stream.error().message() + ")";
     co_return;
   }
   const std::string wish(kBackupWish);

@@ -1,10 +1,9 @@
-// What operators do with the data of a lottery: `backup`, `restore`, `doctor` and `downgrade`.
+// What operators do with the data of a lottery: `backup`, `restore` and `doctor`.
 #include <filesystem>
 
 #include "system/input/options.h"
 #include "system/input/say.h"
 #include "system/serve/backup/backup.h"
-#include "system/serve/backup/downgrade.h"
 #include "system/serve/backup/examination.h"
 #include "system/serve/backup/restore.h"
 #include "system/serve/commands/commands.h"
@@ -63,15 +62,6 @@ int doctor(const CareChoice& choice) {
   return problems.empty() ? kHolds : kSafetyViolated;
 }
 
-int downgrade(const CareChoice& choice) {
-  const std::vector<std::string> folders = data_folders(choice.folder);
-  serve::downgrade(folders);
-  for (const std::string& data : folders) {
-    input::say("{} has the formats of release 0.1.0.\n", data);
-  }
-  return kHolds;
-}
-
 }  // namespace
 
 void add_care(CLI::App& program, Action& action) {
@@ -107,9 +97,6 @@ void add_care(CLI::App& program, Action& action) {
       "is\n"
       "damaged, and what to do. The exit code is 1 if something is",
       "A data folder, a folder with several, or a backup");
-  add("downgrade", downgrade,
-      "Give the folder of a server that does not run the formats of release 0.1.0 again",
-      "A data folder, or a folder with several");
 }
 
 }  // namespace cli

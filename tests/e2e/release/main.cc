@@ -1,8 +1,6 @@
 // The program that people install, as a cluster of guests: docs/lottery/testing.md.
 //
 // Limits:
-// - In an upgrade the beacon has 100,000 values instead of the 3,000,000 of a real lottery of
-//   0.1.0, because each start computes them all.
 // - Under faults it does not judge how long users are turned away.
 // - The users' machine is struck only by faults of the network.
 #include <iostream>
@@ -51,7 +49,7 @@ class Lottery final : public trial::Scene {
       bank_is_left_ = step.with.value("bank_is_left", false);
     } else if (const auto server = servers_.find(step.with.value("server", ""));
                server != servers_.end()) {
-      step.what == "upgrade" ? server->second.upgrade() : server->second.downgrade();
+      step.what == "upgrade" ? server->second.upgrade() : server->second.go_back();
     }
   }
 
@@ -258,38 +256,10 @@ void add_upgrades(std::vector<trial::Step>& steps, const Installation& installat
     std::int64_t at_ms = random.between(5000, 40'000);
     steps.push_back({at_ms, "upgrade", server});
     if (random.ratio(1, 3)) {
-      steps.push_back({at_ms += random.between(3000, 9000), "downgrade", server});
+      steps.push_back({at_ms += random.between(3000, 9000), "go back", server});
       steps.push_back({at_ms + random.between(3000, 9000), "upgrade", server});
     }
   }
-}
-
-constexpr std::int64_t kRestart_ms = 3000;
-constexpr std::int64_t kLastStep_ms = 59'000;
-
-// An app server of 0.1.0 waits long before it calls a bank again that was away, so operators are
-// told to upgrade the bank last. Steps that come too late for the run are left out.
-void upgrade_bank_last(std::vector<trial::Step>& steps) {
-  std::int64_t apps_ms = 0;
-  std::int64_t bank_ms = kLastStep_ms;
-  for (const trial::Step& step : steps) {
-    const std::string server = step.with.value("server", "");
-    apps_ms = server.starts_with("app-") ? std::max(apps_ms, step.at_ms + kRestart_ms) : apps_ms;
-    bank_ms = server == "bank" ? std::min(bank_ms, step.at_ms) : bank_ms;
-  }
-  for (trial::Step& step : steps) {
-    step.at_ms +=
-        step.with.value("server", "") == "bank" ? std::max(apps_ms, bank_ms) - bank_ms : 0;
-  }
-  std::erase_if(steps, [](const trial::Step& step) { return step.at_ms > kLastStep_ms; });
-}
-
-// A server of 0.1.0 gives no backup, so the random times alone leave many runs without one.
-void back_up_after_upgrades(std::vector<trial::Step>& steps) {
-  trial::Step backup = steps.front();
-  backup.at_ms = std::ranges::max(steps, {}, &trial::Step::at_ms).at_ms + kRestart_ms;
-  backup.at_ms = std::min(backup.at_ms, kLastStep_ms);
-  steps.push_back(std::move(backup));
 }
 
 }  // namespace
@@ -319,8 +289,6 @@ int main(int count, char** arguments) try {
                release::add_upgrades(steps, installation, random);
              }
              if (!has_faults) {
-               release::upgrade_bank_last(steps);
-               release::back_up_after_upgrades(steps);
                steps.push_back({0, release::kNoFaults});
              }
              return steps;

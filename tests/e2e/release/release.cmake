@@ -14,7 +14,7 @@ target_link_libraries(mishaps PRIVATE release_machines drawproof_lottery drawpro
 add_dependencies(mishaps drawproof)
 add_custom_target(release_campaign COMMAND release run --seeds 1..500 USES_TERMINAL)
 file(GLOB release_traces CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/e2e/release/traces/*.json)
-set(upgrade ${CMAKE_COMMAND} -E env DRAWPROOF_EARLIER=${PROJECT_BINARY_DIR}/earlier/9597489/drawproof)
+set(upgrade ${CMAKE_COMMAND} -E env DRAWPROOF_EARLIER=${PROJECT_BINARY_DIR}/earlier/a46c9072/drawproof)
 foreach(trace IN LISTS release_traces)
   list(APPEND upgrade_replays COMMAND ${upgrade} $<TARGET_FILE:release> replay --quiet ${trace})
 endforeach()

@@ -35,7 +35,6 @@ Server::Server(trial::Run& run, const Releases& releases, const Installation& in
   add(Runs::later, releases.later, serve);
   if (!releases.earlier.empty()) {
     add(Runs::earlier, releases.earlier, serve);
-    add(Runs::downgrade, releases.later, {"downgrade", kData + name});
   }
   const std::string& role = installation.roles.at(name);
   simnet::Host::Program program = [this](simnet::Host& host) { return programs_.at(runs_)(host); };
@@ -54,9 +53,10 @@ void Server::upgrade() {
   }
 }
 
-void Server::downgrade() {
-  if (runs_ == Runs::later && programs_.contains(Runs::downgrade)) {
-    change_to(Runs::downgrade);
+void Server::go_back() {
+  if (runs_ == Runs::later && programs_.contains(Runs::earlier)) {
+    change_to(Runs::earlier);
+    run_.reached("a server goes back");
   }
 }
 
@@ -72,12 +72,7 @@ void Server::ended(Runs which, int code) {
                   host_->name() + " ends with " + std::to_string(open) + " open");
   }
   last_failure_ = code == 0 ? last_failure_ : run_.world().now();
-  if (which == Runs::downgrade) {
-    if (runs_ == Runs::downgrade) {
-      runs_ = code == 0 ? Runs::earlier : Runs::later;
-      run_.reached(code == 0 ? "a server goes back" : "a server cannot go back");
-    }
-  } else if (!starts_again(code)) {
+  if (!starts_again(code)) {
     if (which == Runs::later) {
       run_.violated("no server stays down", host_->name() + " is not started again: " + last_line_);
       return;

@@ -24,12 +24,12 @@ class Server {
   // When it last ended with an error, and what it has printed last.
   simnet::Time last_failure() const { return last_failure_; }
   const std::string& last_line() const { return last_line_; }
-  // Both as docs/lottery/run-a-cluster.md tells operators to do it.
+  // Both as docs/lottery/upgrade.md tells operators to do it.
   void upgrade();
-  void downgrade();
+  void go_back();
 
  private:
-  enum class Runs : std::uint8_t { earlier, later, downgrade };
+  enum class Runs : std::uint8_t { earlier, later };
 
   void change_to(Runs runs);
   void ended(Runs which, int code);

@@ -7,7 +7,6 @@
 #include <future>
 
 #include "properties/universe/audit.h"
-#include "system/serve/backup/downgrade.h"
 #include "system/serve/backup/restore.h"
 #include "tests/system/serve/lotteries.h"
 #include "tests/system/serve/visitor.h"
@@ -70,7 +69,6 @@ TEST_F(Backups, BringBackEverythingUpToTheirMoment) {
               std::string::npos);
   }
   EXPECT_EQ(verdict(), properties::Verdict::holds);
-  EXPECT_NE(refusal_of([&] { downgrade({restored}); }).find("it was restored"), std::string::npos);
 }
 
 TEST_F(Backups, WhatWasPaidSinceIsRefunded) {

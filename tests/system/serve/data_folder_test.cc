@@ -104,6 +104,13 @@ TEST(DataFolder, ItsMarkMayBeTornByAPowerLoss) {
   }
 }
 
+// A power loss under release 0.1.0 may leave this.
+TEST(DataFolder, OneWithEmptyDirectoriesAndNoLockIsNew) {
+  const support::Folder folder;
+  std::filesystem::create_directory(folder.file("app-1"));
+  EXPECT_EQ(complaint([&] { DataFolder(folder.path()); }), "");
+}
+
 // The releases that wrote format 2 do not understand what this one stores there.
 TEST(DataFolder, AnOlderFolderIsMarkedForItsNewFormat) {
   const support::Folder folder;

@@ -8,7 +8,6 @@
 
 #include "properties/universe/audit.h"
 #include "system/rpc/codec.h"
-#include "system/serve/backup/downgrade.h"
 #include "system/store/database.h"
 #include "tests/support/folder.h"
 #include "tests/system/serve/lotteries.h"
@@ -72,35 +71,6 @@ TEST(Released, TheLotteryOf9597489GoesOn) {
   EXPECT_EQ(figure_in(data + "/bank/bank.db", "SELECT count(*) FROM journal WHERE kind = 'charge'"),
             529);
   EXPECT_EQ(properties::audit({data}, {}).report.verdict, properties::Verdict::holds);
-}
-
-// The books have the tables of that release again, and this one finds everything in the folder.
-TEST(Released, ALotteryGoesBackTo9597489AndOnAgain) {
-  const support::Folder folder;
-  const std::string data = folder.file("data");
-  std::filesystem::rename(released_lottery(folder), data);
-  const auto tables = [&] {
-    return figure_in(data + "/ledger-1/books.db",
-                     "SELECT count(*) FROM sqlite_schema s LEFT JOIN pragma_table_info(s.name)");
-  };
-  const std::int64_t before = tables();
-  trade(folder);
-  EXPECT_NE(tables(), before);
-  const Secrets secrets = read_secrets(data + "/secrets.json");
-  Secrets other = secrets;  // the verdict on the true ones depends on the day
-  other.last_round = new_secrets(secrets.draw_every_s).last_round;
-  write_secrets(data, other);
-  EXPECT_NE(refusal_of([&] { downgrade({data}); }).find("first chain ends"), std::string::npos);
-  other.last_round *= 2;
-  write_secrets(data, other);
-  downgrade({data});
-  write_secrets(data, secrets);
-  EXPECT_EQ(tables(), before);
-  EXPECT_EQ(read_file(data + "/lock"), "drawproof data, format 2\n");
-  trade(folder);
-  const properties::Audit audit = properties::audit({data}, {});
-  EXPECT_EQ(audit.report.verdict, properties::Verdict::holds);
-  EXPECT_GT(audit.report.tally.charges, 529U);
 }
 
 TEST(Released, TheClusterOf9597489IsUnderstood) {

@@ -8,9 +8,8 @@ namespace {
 store::Schema notes_with(const char* third) {
   return {"notes.db",
           0,
-          {{"CREATE TABLE notes(text); INSERT INTO notes VALUES ('kept')", "DROP TABLE notes"},
-           {"ALTER TABLE notes ADD COLUMN day DEFAULT 1", "ALTER TABLE notes DROP COLUMN day"},
-           {third}}};
+          {"CREATE TABLE notes(text); INSERT INTO notes VALUES ('kept')",
+           "ALTER TABLE notes ADD COLUMN day DEFAULT 1", third}};
 }
 
 std::vector<std::string> note_in(store::Database& database) {
@@ -18,15 +17,12 @@ std::vector<std::string> note_in(store::Database& database) {
   return row.step() ? row.texts() : std::vector<std::string>();
 }
 
-TEST(Migration, GoesUpAndDown) {
+TEST(Migration, TakesEachStepOnce) {
   store::Database database({":memory:", ""});
   const store::Schema schema = notes_with("UPDATE notes SET day = day + 1");
   store::migrate(database, schema);
   store::migrate(database, schema);
   EXPECT_EQ(note_in(database), (std::vector<std::string>{"kept", "2"}));
-  store::migrate(database, schema, 1);
-  EXPECT_EQ(store::version_of(database), 1);
-  EXPECT_EQ(note_in(database), std::vector<std::string>{"kept"});
 }
 
 TEST(Migration, AStepThatFailsLeavesTheVersionBeforeIt) {

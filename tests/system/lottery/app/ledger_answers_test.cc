@@ -20,16 +20,14 @@ struct LevelRecorder {
   env::awaitable<std::string> answer(std::string call) {
     const auto query = std::get<LedgerQuery>(decode_call(call));
     reads.push_back(query.operation + " " + query.level);
-    const bool is_known = knows_history || query.operation != "history";
-    co_return rpc::pack(LedgerAnswers{{is_known ? 200 : 400, rpc::encode(OutboxRows()), 1}});
+    co_return rpc::pack(LedgerAnswers{{200, rpc::encode(OutboxRows()), 1}});
   }
 
-  bool knows_history = true;  // 0.1.0 does not
   std::vector<std::string> reads;
 };
 
-std::vector<std::string> reads_for(const std::string& target, bool knows_history) {
-  LevelRecorder ledger{knows_history, {}};
+std::vector<std::string> reads_for(const std::string& target) {
+  LevelRecorder ledger;
   ServicesWorld world;
   world.add("ledger", [&](env::Env& env) {
     return rpc::serve_frames(env, kLedgerPort,
@@ -45,11 +43,9 @@ std::vector<std::string> reads_for(const std::string& target, bool knows_history
 
 TEST(HistoryRoute, IsReadAtTheLevelThatWasAskedFor) {
   using Reads = std::vector<std::string>;
-  EXPECT_EQ(reads_for("/v1/history", true), Reads{"history session"});
-  EXPECT_EQ(reads_for("/v1/history?level=linear", true), Reads{"history linear"});
-  EXPECT_EQ(reads_for("/v1/history/7?level=linear", true), Reads{"history linear"});
-  EXPECT_EQ(reads_for("/v1/history?level=linear", false),
-            (Reads{"history linear", "topic linear"}));
+  EXPECT_EQ(reads_for("/v1/history"), Reads{"history session"});
+  EXPECT_EQ(reads_for("/v1/history?level=linear"), Reads{"history linear"});
+  EXPECT_EQ(reads_for("/v1/history/7?level=linear"), Reads{"history linear"});
 }
 
 TEST(NotUpgraded, ReachesClientsPagesAndStaffAsTheReason) {

@@ -47,6 +47,22 @@ TEST(Schema, KeepsHowManyPurchasesThereAre) {
   }
 }
 
+// For each step of the schema, the statements that undo it.
+const std::map<std::int64_t, const char*> kBackTo{
+    {10, "DROP TABLE provider; DROP TABLE payments; DROP TABLE disputes; DROP TABLE strays"},
+    {9,
+     "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
+     "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
+     "DROP INDEX draws_stepping"},
+    {8, "ALTER TABLE meta DROP COLUMN purchases; DROP TABLE key_hashes; DROP INDEX jobs_used_up"}};
+
+void go_back(store::Database& books, std::int64_t version) {
+  for (std::int64_t step = store::version_of(books) - 1; step >= version; --step) {
+    books.execute(kBackTo.at(step));
+  }
+  books.execute(("PRAGMA user_version = " + std::to_string(version)).c_str());
+}
+
 void opens_version(int version) {
   const support::Folder folder;
   std::int64_t applied = 0;
@@ -58,21 +74,7 @@ void opens_version(int version) {
   }
   {
     store::Database books({folder.file("books.db"), ""});
-    books.execute(
-        "DROP TABLE provider; DROP TABLE payments; DROP TABLE disputes; DROP TABLE strays;"
-        "DROP TABLE archive_blocks; DROP TABLE archive_files; DROP TABLE archive_marks;"
-        "DROP TABLE archive_shelves; DROP TABLE archive_keys; DROP TABLE archive_tickets;"
-        "DROP INDEX draws_stepping; PRAGMA user_version = 9");
-  }
-  if (version == 8) {
-    store::Database books({folder.file("books.db"), ""});
-    books.execute(
-        "CREATE TABLE old(id INTEGER PRIMARY KEY, applied_index INTEGER NOT NULL,"
-        " last_now_us INTEGER NOT NULL, settled_sequence INTEGER NOT NULL);"
-        "INSERT INTO old SELECT id, applied_index, last_now_us, settled_sequence FROM meta;"
-        "DROP TABLE meta; DROP TABLE key_hashes; DROP INDEX jobs_used_up; ALTER TABLE old RENAME "
-        "TO meta;"
-        "PRAGMA user_version = 8");
+    go_back(books, version);
   }
   LedgerDriver ledger(folder.file("books.db"));
   EXPECT_EQ(ledger.state.applied_index(), applied);
@@ -95,7 +97,7 @@ std::string tables_of(store::Database& books) {
   return text;
 }
 
-TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
+TEST(Schema, MigratedBooksEqualNewOnes) {
   LedgerDriver ledger;
   trade(ledger);
   ledger.state.commit();
@@ -106,7 +108,7 @@ TEST(Schema, EachStepDownIsUndoneByItsStepUp) {
   ASSERT_NE(counts, "");
   std::string above = tables;
   for (std::int64_t version = schema.latest() - 1; version >= schema.oldest; --version) {
-    store::migrate(ledger.database, schema, version);
+    go_back(ledger.database, version);
     EXPECT_NE(std::exchange(above, tables_of(ledger.database)), tables_of(ledger.database));
     store::migrate(ledger.database, schema);
     EXPECT_EQ(tables_of(ledger.database), tables) << version;
