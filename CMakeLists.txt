@@ -142,7 +142,7 @@ drawproof_library(guest_rows traces/rows     INTO tools DEPS traces calls SQLite
 drawproof_library(runs       traces/runs     INTO tools DEPS traces)
 drawproof_library(aim        traces/search/aimed INTO tools DEPS traces calls faults)
 drawproof_library(fuzz       traces/fuzz     INTO tools DEPS aim runs traces SQLite::SQLite3)
-drawproof_library(story      traces/story    INTO tools ROOMS released DEPS traces calls script)
+drawproof_library(story      traces/story    INTO tools DEPS traces calls script)
 drawproof_library(run_diff   traces/explain  INTO tools DEPS story calls)
 drawproof_library(terminal   traces/terminal INTO tools DEPS story run_diff fuzz)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)

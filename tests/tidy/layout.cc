@@ -20,10 +20,6 @@ bool is_released(const std::string& path, std::string_view noun) {
       {"traces/story/window.cc", {"purchase", "bank"}},
       {"traces/exports/chrome.", {"ledger", "purchase", "bank"}},
       {"traces/exports/jsonl.cc", {"purchase", "bank"}},
-      // a Story without a narration, and shrink() without a simplifier
-      {"traces/story/released/",
-       {"lottery", "ticket", "purchase", "buyer", "ledger", "bank", "prize", "payout", "winner"}},
-      {"traces/shrink/shrink_released.", {"lottery", "ticket"}},
       // RecipeSize::tickets
       {"traces/shrink/shrink.", {"ticket"}},
       // trial::bank(), which runs `drawproof bank`

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "traces/shrink/ddmin.h"
-#include "traces/shrink/shrink_released.h"
 #include "traces/shrink/shrinker.h"
 
 namespace traces {
@@ -44,7 +43,7 @@ std::vector<Json> Shrinker::variants_of(const Json& candidate, std::size_t seeds
     variants.push_back(candidate);
     variants.back().at("seed") = seed + i;
   }
-  const auto& variant = released::simplifier_of(options_).variant;
+  const auto& variant = options_.simplifier.variant;
   if (std::optional<Json> other = variant ? variant(recipe_, candidate) : std::nullopt) {
     variants.push_back(std::move(*other));
   }

@@ -35,9 +35,7 @@ class Attempt {
   virtual Tried wait() = 0;  // REQUIRES: called only once
 };
 
-// What only a system knows about making its recipes simpler. Each member may be empty. If all are,
-// the shrinker does as in release 0.2.0: it simplifies intents, halves the scenario's `capacity`,
-// and fits its `closes_at_s` to a shorter duration.
+// What only a system knows about making its recipes simpler. Each member may be empty.
 struct Simplifier {
   // Simpler forms of a step or of a user's intent, the simplest first. Those of the form that is
   // kept are asked for again.

@@ -27,7 +27,6 @@
 #include <utility>
 
 #include "traces/shrink/ddmin.h"
-#include "traces/shrink/shrink_released.h"
 #include "traces/shrink/shrinker.h"
 
 namespace traces {
@@ -43,7 +42,7 @@ const Pointer kSteps("/workload/steps");
 Json ending_at(const Shrinker& shrinker, std::int64_t duration_s) {
   Json recipe = shrinker.recipe();
   recipe.at("scenario")["duration_s"] = duration_s;
-  if (const auto& shortened = released::simplifier_of(shrinker.options()).shortened) {
+  if (const auto& shortened = shrinker.options().simplifier.shortened) {
     shortened(recipe.at("scenario"));
   }
   for (const Pointer& list : {kFaults, kSteps}) {
@@ -242,7 +241,7 @@ void cut_time(Shrinker& shrinker) {
 
 void halve_all(Shrinker& shrinker) {
   cut_time(shrinker);
-  for (const std::string& amount : released::simplifier_of(shrinker.options()).amounts) {
+  for (const std::string& amount : shrinker.options().simplifier.amounts) {
     if (shrinker.recipe().at("scenario").contains(amount)) {
       shrinker.halve(Pointer("/scenario") / amount, 1);
     }
@@ -273,9 +272,6 @@ void thin_users(Shrinker& shrinker, std::size_t parts_max) {
 }
 
 bool make_plain(Shrinker& shrinker) {
-  if (released::applies_to(shrinker.options())) {
-    return released::make_plain(shrinker);
-  }
   Json candidate = shrinker.recipe();
   for (const Pointer& step : steps_of(shrinker)) {
     if (const std::vector<Json> forms = forms_of(shrinker, step); !forms.empty()) {
@@ -286,10 +282,6 @@ bool make_plain(Shrinker& shrinker) {
 }
 
 void simplify_intents(Shrinker& shrinker) {
-  if (released::applies_to(shrinker.options())) {
-    released::simplify_intents(shrinker);
-    return;
-  }
   const Json users = users_of(shrinker);
   for (std::size_t i = 0; i < users.size(); ++i) {
     for (const auto& [member, value] : users[i].items()) {

@@ -85,15 +85,13 @@ class Chooser {
     return matters && seen_["message " + message.label]++ == 0 ? kFailed : 0;
   }
 
-  // That a host is down counts if it explains why a message failed. So does one of the many faults
-  // that slice() suspects in a story without a narration.
+  // That a host is down counts if it explains why a message failed.
   int rank_of_span(const Span& span) {
     if (span.family == "disk") {
       return losses_++ < kLossesMax ? kFault : 0;
     }
-    const bool is_few = story_.recipe.faults <= kFewFaults;
-    if (span.family == "fault" && (is_few || has_narration(story_))) {
-      return is_few ? kFault : 0;
+    if (span.family == "fault") {
+      return story_.recipe.faults <= kFewFaults ? kFault : 0;
     }
     const bool counts = seen_any_ && span.hosts.size() <= kAimed && explains(span);
     return counts && down_++ < kDownMax ? kFault : 0;

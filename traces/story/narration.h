@@ -72,12 +72,7 @@ struct Narration {
   bool is_told_by_calls = false;
 };
 
-// Whether any member of the story's narration is set.
-bool has_narration(const Story& story);
-// The story's own narration, or else that of release 0.2.0, which belongs to the calling thread.
-const Narration& narration_of(const Story& story);
-
-// What that narration says, or else the default.
+// What the story's narration says, or else the default.
 std::string words_of(const Story& story, const Event& event);
 std::string headline_of(const Story& story, std::string_view property);
 // `detail`: of a span. Empty: it is no setting, or there are no words for it.

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "traces/calls/call.h"
-#include "traces/story/released/labels.h"
 #include "traces/story/steps.h"
 #include "traces/story/subject.h"
 
@@ -61,7 +60,10 @@ bool concerns_log(const Subject& subject, const Event& event) {
 
 // The same for a message between replicas.
 bool concerns_log(const Subject& subject, const Message& message) {
-  const LogPart log = message.log ? *message.log : released::log_part_in(message.label);
+  if (!message.log) {
+    return false;
+  }
+  const LogPart& log = *message.log;
   if (message.kind == "vote") {
     return subject.terms.contains(log.term);
   }
@@ -72,14 +74,10 @@ bool concerns_log(const Subject& subject, const Message& message) {
 }
 
 // For each message, whether it is part of a call that only reads. What a database is asked does not
-// count, because a stale read there may be the cause of a violation. A story that another program has
-// made has no calls, so its labels decide, as in the releases.
+// count, because a stale read there may be the cause of a violation.
 std::vector<bool> reads_of(const Story& story) {
   std::vector<bool> reads(story.messages.size());
   if (!story.calls) {
-    for (std::size_t i = 0; const Message& message : story.messages) {
-      reads[i++] = released::is_read(message);
-    }
     return reads;
   }
   for (const calls::Call& call : *story.calls) {
@@ -228,19 +226,13 @@ class Slicer {
   }
 
   // Adds when hosts of the other steps were down between the first step and the violation.
-  // Without a narration also the faults that struck them then, or lost their disk at any time; and
-  // all faults of a run with few.
   void add_spans(Violation& violation) {
     const Time_us begin = std::max(begin_us_, violation.at_us - kDown_us);
     for (std::size_t i = 0; i < story_.spans.size(); ++i) {
       const Span& span = story_.spans[i];
-      const bool is_suspect = span.family == "fault" && !has_narration(story_);
       const bool is_here = std::ranges::any_of(
           span.hosts, [&](HostIndex host) { return took_part_.contains(host); });
-      const bool is_near = is_here && (span.until_us >= begin || span.kind == "disk_loss");
-      const bool counts = is_suspect ? is_near || story_.recipe.faults <= kFewFaults
-                                     : is_near && span.family == "down";
-      if (counts && span.from_us <= violation.at_us) {
+      if (span.family == "down" && is_here && span.until_us >= begin && span.from_us <= violation.at_us) {
         violation.steps.push_back({Step::Of::span, i});
       }
     }

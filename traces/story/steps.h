@@ -23,13 +23,9 @@ inline Place place_of(const Story& story, const Step& step) {
 }
 
 // An event has its place when the digest has counted it, so a span of the same place is later.
-// Without a narration and places it is earlier, as in release 0.2.0.
 inline void sort_steps(const Story& story, std::vector<Step>& steps) {
-  const bool is_released = !has_narration(story);
   std::ranges::sort(steps, {}, [&](const Step& step) {
-    const Place place = place_of(story, step);
-    const bool is_first = is_released && place == kNoPlace && step.of == Step::Of::span;
-    return std::tuple(time_of(story, step), place, !is_first, step.of, step.index);
+    return std::tuple(time_of(story, step), place_of(story, step), step.of, step.index);
   });
 }
 

@@ -172,10 +172,10 @@ struct Step {
 
 // The numbers in the message of a violation that stand for a part of a replicated log or of a bank.
 struct Mentions {
-  std::set<std::int64_t> nodes;  // ids in Raft
-  std::set<std::int64_t> terms;
-  std::set<std::int64_t> entries;
-  std::set<std::int64_t> bank_rows;  // BankRow::sequence
+  std::set<std::int64_t> nodes = {};  // ids in Raft
+  std::set<std::int64_t> terms = {};
+  std::set<std::int64_t> entries = {};
+  std::set<std::int64_t> bank_rows = {};  // BankRow::sequence
 };
 
 struct Violation {
@@ -191,8 +191,7 @@ struct Violation {
   std::vector<HostIndex> hosts;  // the hosts in its text
   std::vector<Step> steps;       // what led to it, in the order of time
   std::string label = {};        // of the property, for people; empty: `property`
-  // Null: the system's author has written only `what`, and these are read from their words.
-  std::optional<Mentions> mentions = {};
+  Mentions mentions = {};
 };
 
 struct Recipe {

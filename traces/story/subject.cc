@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 
-#include "traces/story/released/labels.h"
 
 namespace story {
 namespace {
@@ -32,7 +31,7 @@ std::vector<std::string> ids_of(const Story& story, const Violation& violation) 
     add_once(ids, id);
   }
   std::erase_if(ids, [&](const std::string& id) { return servers.contains(id); });
-  if (const auto& follow = narration_of(story).follow) {
+  if (const auto& follow = story.narration.follow) {
     follow(ids, story, violation);
   }
   return ids;
@@ -44,16 +43,6 @@ void add_once(std::vector<std::string>& list, const std::string& id) {
   if (!id.empty() && std::ranges::find(list, id) == list.end()) {
     list.push_back(id);
   }
-}
-
-std::set<std::int64_t> numbers_after(std::string_view text, std::string_view word) {
-  std::set<std::int64_t> numbers;
-  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
-    if (const auto number = number_at(text, at + word.size())) {
-      numbers.insert(*number);
-    }
-  }
-  return numbers;
 }
 
 bool Subject::named_in(std::string_view text) const {
@@ -75,10 +64,10 @@ Nodes nodes_of(const Story& story) {
 Subject subject_of(const Story& story, const Nodes& nodes, const Violation& violation) {
   Subject subject;
   subject.ids = ids_of(story, violation);
-  const Mentions mentions = released::mentions_of(violation);
+  const Mentions& mentions = violation.mentions;
   subject.terms = mentions.terms;
   subject.entries = mentions.entries;
-  subject.reads = narration_of(story).about_reads.contains(violation.property);
+  subject.reads = story.narration.about_reads.contains(violation.property);
   for (const std::int64_t node : mentions.nodes) {
     if (const auto host = nodes.find(node); host != nodes.end()) {
       subject.hosts.insert(host->second);

@@ -41,8 +41,6 @@ std::vector<std::string> ids_in(std::string_view text);
 
 // The number after the first occurrence of `word`. Null: there is none.
 std::optional<std::int64_t> number_after(std::string_view text, std::string_view word);
-// All numbers that follow `word`, as in "node 3 and node 5".
-std::set<std::int64_t> numbers_after(std::string_view text, std::string_view word);
 
 // Does nothing if the id is empty or in the list already.
 void add_once(std::vector<std::string>& list, const std::string& id);

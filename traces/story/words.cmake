@@ -19,4 +19,3 @@ std::string_view @function@() {
 endfunction()
 
 drawproof_words(tools traces/story/words.js traces/story/words.h story::words_script)
-drawproof_words(tools traces/story/released/words.js traces/story/released/narration.h story::released::words_script)

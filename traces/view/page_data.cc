@@ -148,7 +148,7 @@ Json tables_of(const Story& story, Texts& texts) {
     return {it.at_us, texts(it.key), json_list(it.cells, std::ref(texts)), it.wrong, it.settled,
             it.bar};
   };
-  const auto& tables = narration_of(story).tables;
+  const auto& tables = story.narration.tables;
   return json_list(tables ? tables(story) : std::vector<story::Table>(), [&](const auto& it) {
     return Json{{"title", it.title},
                 {"columns", it.columns},
@@ -168,7 +168,7 @@ Json violations_of(const Story& story) {
     return {{"at", violation.at_us},
             {"property", violation.property},
             {"headline", headline_of(story, violation.property)},
-            {"about_log", narration_of(story).about_log.contains(violation.property)},
+            {"about_log", story.narration.about_log.contains(violation.property)},
             {"statement", violation.statement},
             {"what", violation.what},
             {"times", violation.times},
@@ -201,11 +201,9 @@ std::string page_data(const Story& story) {
   data["spans"] = json_list(story.spans, [&](const auto& it) { return row_of(story, it, texts); });
   data["causes"] = causes_of(story, texts);
   data["tables"] = tables_of(story, texts);
-  // Without a narration and tables a story is of some other system, whose events have one colour.
-  const bool is_plain = !has_narration(story) && data["tables"].empty();
-  data["sources"] = is_plain ? Json::array() : Json(narration_of(story).sources);
-  data["states"] = narration_of(story).states;
-  data["regions"] = narration_of(story).regions;
+  data["sources"] = story.narration.sources;
+  data["states"] = story.narration.states;
+  data["regions"] = story.narration.regions;
   data["violations"] = violations_of(story);
   data["timeline"] = timeline_data(story);
   data["curves"] = {{"slice_s", story.slice_s}, {"list", json_list(story.curves, curve)}};

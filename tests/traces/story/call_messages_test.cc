@@ -4,7 +4,6 @@
 
 #include "tests/traces/story/recorded_calls.h"
 #include "traces/story/answers.h"
-#include "traces/story/plain.h"
 #include "traces/story/window.h"
 
 namespace call_messages_test {
@@ -74,18 +73,6 @@ TEST(CallMessages, AWindowOfAStoryHasNoCalls) {
   const story::Story whole = story_of({ask("GET / HTTP/1.1\r\n\r\n"), reply(kHttpOk)});
   EXPECT_EQ(whole.calls->size(), 1U);
   EXPECT_EQ(story::within(whole, whole.messages.back().sent_us, whole.end_us).calls, nullptr);
-}
-
-TEST(PlainMessages, AreDissectedAsReleased) {
-  const auto words_of = [](const std::string& bytes, bool request) {
-    const std::optional<story::Dissected> found = story::dissect_plain(bytes, 1, request);
-    return found->kind + " " + found->label;
-  };
-  EXPECT_EQ(words_of("POST /a HTTP/1.1\r\nIdempotency-Key: k\r\n\r\n", true),
-            "request POST /a, key k");
-  EXPECT_EQ(words_of(kHttpOk, false), "reply 200 OK");
-  EXPECT_EQ(words_of(pg::query("SELECT 1"), true), "request SELECT 1");
-  EXPECT_EQ(words_of("hello\n", true), "data \"hello\"");
 }
 
 }  // namespace

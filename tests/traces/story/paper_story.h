@@ -59,6 +59,8 @@ inline Story paper_story() {
       message(kUser, kApp, 5'100, 5'200, "request", "GET /v1/purchases/p5.0", "user-3"),
       message(kApp, kBank, 8'000, 8'500, "request", "POST /v1/charges", "charge-p5.0-1-2 {}"),
   };
+  story.messages[0].log = {.term = 4, .first_entry = 5, .last_entry = 5};
+  story.messages[1].log = {.term = 4};
   story.messages[3].answers = 2;
   story.spans = {{3'800, 4'500, "fault", "partition", {kBank}, R"({"kind":"partition"})"},
                  {3'900, 3'900, "fault", "crash", {kUser}, "{}"},

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tests/traces/story/paper_story.h"
+#include "traces/calls/call.h"
 #include "traces/story/slice.h"
 #include "traces/story/subject.h"
 
@@ -18,8 +19,13 @@ std::vector<std::string> sorted(std::vector<std::string> list) {
 constexpr std::size_t kMany = 30;  // faults
 
 Story told(const std::string& what, const std::string& property = "S3",
-           std::size_t faults = kMany) {
+           std::size_t faults = kMany, const Mentions& mentions = {}) {
   Story story = paper_story();
+  calls::Call look;
+  look.request.reads = {"/v1/purchases/p5.0"};
+  look.request_transfer.first_message = 4;
+  story.calls = std::make_shared<std::vector<calls::Call>>(1, look);
+  story.violations[0].mentions = mentions;
   story.recipe.faults = faults;
   story.violations[0].what = what;
   story.violations[0].property = property;
@@ -73,16 +79,6 @@ TEST(Subject, AKeyBringsItsPurchase) {
   EXPECT_TRUE(std::ranges::count(story.violations[0].named, "p5.0") == 1);
 }
 
-TEST(Subject, NodesTermsAndEntriesOfTheLog) {
-  const Story story = paper_story();
-  Violation violation;
-  violation.what = "node 2 took entry 5 of term 4 although that of term 3 is committed";
-  const Subject subject = subject_of(story, nodes_of(story), violation);
-  EXPECT_EQ(subject.hosts, std::set<HostIndex>{kLedger2});
-  EXPECT_EQ(subject.entries, std::set<std::int64_t>{5});
-  EXPECT_EQ(subject.terms, (std::set<std::int64_t>{3, 4}));
-}
-
 TEST(Subject, MentionsCountAndNotTheNumbersInTheText) {
   const Story story = paper_story();
   Violation violation;
@@ -126,14 +122,14 @@ TEST(Slice, TellsEachNeededFaultWhereverItStruck) {
 }
 
 TEST(Slice, TellsAnEntryFromItsAppendOn) {
-  const Story story = told("entry 5 was committed but is not in the final log", "S9");
+  const Story story = told("entry 5 was committed but is not in the final log", "S9", kMany, {.entries = {5}});
   EXPECT_EQ(of(story, Step::Of::message), Indices{0});
   // 9: the event of the very moment.
   EXPECT_EQ(of(story, Step::Of::event), (Indices{0, 1, 2, 4, 5, 9}));
 }
 
 TEST(Slice, TellsTheVotesOfATerm) {
-  const Story story = told("term 4 has two leaders: node 1 and node 2", "S20");
+  const Story story = told("term 4 has two leaders: node 1 and node 2", "S20", kMany, {.nodes = {1, 2}, .terms = {4}});
   EXPECT_EQ(of(story, Step::Of::message), Indices{1});
   EXPECT_EQ(of(story, Step::Of::event), (Indices{0, 1, 2, 9}));
 }

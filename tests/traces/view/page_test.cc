@@ -109,11 +109,7 @@ TEST(Page, HoldsTheStory) {
   EXPECT_EQ(data.at("violations")[0].at("what"), story.violations[0].what);
 }
 
-TEST(Page, AStoryWithoutANarrationHasTablesIfItHasBooks) {
-  story::Story story = story::paper_story();
-  const Json told = Json::parse(page_data(story));
-  story.narration = {};
-  EXPECT_EQ(Json::parse(page_data(story)), told);
+TEST(Page, AStoryWithoutANarrationHasNoTables) {
   const Json other = Json::parse(page_data(story::Story()));
   EXPECT_EQ(other.at("tables").size() + other.at("sources").size(), 0U);
 }

@@ -45,7 +45,7 @@ std::set<std::string> matches_of(const char* pattern, std::string_view text) {
 std::string mentioned_commands(const story::Violation& violation, const std::vector<Entry>& all) {
   std::string text;
   for (const Entry& entry : all) {
-    if (violation.mentions && violation.mentions->entries.contains(entry.index)) {
+    if (violation.mentions.entries.contains(entry.index)) {
       for (const Command& command : entry.commands) {
         text += story::dumped(command.request) + story::dumped(command.reply);
       }
@@ -73,7 +73,7 @@ Subject::Subject(const story::Story& story, const story::Violation& violation,
       ids_(matches_of(kProviderId, violation.what)) {
   add_references_in(violation.what);
   for (const story::BankRow& row : story.bank) {
-    if (violation.mentions && violation.mentions->bank_rows.contains(row.sequence)) {
+    if (violation.mentions.bank_rows.contains(row.sequence)) {
       references_.insert(row.purchase);
     }
   }
@@ -166,7 +166,7 @@ void Subject::add_references_in(std::string_view text) {
 void Subject::add_purchases_changed_by_mentioned_entries(const story::Story& story,
                                                          const story::Violation& violation) {
   for (const story::PurchaseChange& change : story.purchases) {
-    if (violation.mentions && violation.mentions->entries.contains(change.entry)) {
+    if (violation.mentions.entries.contains(change.entry)) {
       references_.insert(change.purchase);
     }
   }

@@ -209,7 +209,6 @@ void Collector::add_violations(const properties::Report& report) {
       told.property = "abort";
       told.statement = "no process of the system ends by itself";
       told.what = abort.host + " ended by itself: " + abort.what;
-      told.mentions.emplace();
       story_.violations.push_back(std::move(told));
     }
   }

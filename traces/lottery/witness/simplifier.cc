@@ -1,8 +1,7 @@
 #include "traces/lottery/witness/simplifier.h"
 
+#include <algorithm>
 #include <utility>
-
-#include "traces/shrink/shrink_released.h"
 
 namespace witness {
 namespace {
@@ -49,12 +48,44 @@ std::vector<Json> forms_of_intent(const Json& intent) {
   return forms;
 }
 
+// The last draw closes at the end at the latest.
+void close_in_time(Json& scenario) {
+  if (!scenario.contains("closes_at_s")) {
+    return;
+  }
+  const std::int64_t others_s =
+      (scenario.value("draws", std::int64_t{1}) - 1) * scenario.value("draws_apart_s", 0);
+  const std::int64_t closes_at_s =
+      std::min(scenario.at("closes_at_s").get<std::int64_t>(),
+               scenario.at("duration_s").get<std::int64_t>() - others_s);
+  scenario["closes_at_s"] = closes_at_s;
+  if (scenario.contains("rush_s")) {
+    scenario["rush_s"] = std::min(scenario.at("rush_s").get<std::int64_t>(), closes_at_s);
+  }
+}
+
+// If fewer tickets are for sale than wanted, removing intents may end the shortage that the failure
+// needs. So the stock is cut in proportion.
+std::optional<Json> with_scarce_stock(const Json& recipe, Json candidate) {
+  const traces::RecipeSize now = traces::size_of(recipe);
+  const traces::RecipeSize then = traces::size_of(candidate);
+  const auto capacity = static_cast<std::size_t>(now.capacity);
+  if (capacity == 0 || capacity >= now.tickets || then.intents >= now.intents ||
+      then.capacity != now.capacity) {
+    return std::nullopt;
+  }
+  candidate.at("scenario").at("capacity") =
+      std::max<std::size_t>(1, capacity * then.intents / now.intents);
+  return candidate;
+}
+
 }  // namespace
 
 traces::Simplifier simplifier() {
-  traces::Simplifier all = traces::released::simplifier();
-  all.forms = forms_of_intent;
-  return all;
+  return {.forms = forms_of_intent,
+          .amounts = {"capacity"},
+          .shortened = close_in_time,
+          .variant = with_scarce_stock};
 }
 
 }  // namespace witness

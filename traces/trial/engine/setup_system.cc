@@ -246,13 +246,7 @@ traces::Trace SetupSystem::read(const std::string& trace_file) const {
   return trace;
 }
 
-story::Narration SetupSystem::narration() const {
-  story::Narration own = setup_.narration;
-  if (!own.kind) {  // an empty narration would give its events the words of release 0.2.0
-    own.kind = [](std::string_view) { return story::EventKind(); };
-  }
-  return own;
-}
+story::Narration SetupSystem::narration() const { return setup_.narration; }
 
 std::int64_t SetupSystem::start_of_faults_ms(const traces::Trace& trace) const {
   return boot_in(trace.scenario).value_or(Boot()).until.count();

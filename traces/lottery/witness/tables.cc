@@ -4,12 +4,21 @@
 #include <map>
 #include <utility>
 
+#include "traces/lottery/witness/narration.h"
 #include "traces/story/in_order.h"
-#include "traces/story/released/narration.h"
 #include "traces/text.h"
 
-namespace story::released {
+namespace witness {
 namespace {
+
+using story::AccountChange;
+using story::BankRow;
+using story::DrawChange;
+using story::in_order;
+using story::PurchaseChange;
+using story::Story;
+using story::Table;
+using story::Time_us;
 
 using Cells = std::vector<std::string>;
 
@@ -168,4 +177,4 @@ std::vector<Table> tables_of(const Story& story) {
           std::move(bank),    std::move(balances), std::move(money)};
 }
 
-}  // namespace story::released
+}  // namespace witness
