@@ -68,7 +68,7 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/bank/a.cc", "#include \"system/lottery/protocol/money.h\"\n"), 1u);
   EXPECT_EQ(found("traces/trial/a.cc", "#include \"traces/compose/project/project.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/compose/a.cc", "#include \"traces/trial/trial_system.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/compose/a.cc", "#include \"traces/trial/setup_of.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
   EXPECT_EQ(found("traces/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);

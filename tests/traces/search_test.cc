@@ -7,7 +7,7 @@
 
 #include "tests/traces/program.h"
 #include "traces/lottery/commands.h"
-#include "traces/runs/runs.h"
+#include "traces/runs/queue.h"
 #include "traces/terminal/machine.h"
 
 namespace cli_test {
@@ -15,16 +15,15 @@ namespace {
 
 fuzz::Result result_in_worker(const char* scenario, const fuzz::Task& task) {
   const auto lottery = cli::lottery_system(drawproof());
-  fuzz::Runs runs(lottery->subject({scenario}), {.hang_after_us = 600'000'000},
-                  terminal::monotonic_us);
-  std::optional<fuzz::Task> next = task;
+  runs::Queue queue(lottery->subject({scenario}), {.jobs = 1, .hang_after_us = 600'000'000});
+  std::optional<runs::Recipe> next = task;
   fuzz::Result result;
-  runs.make([&] { return std::exchange(next, std::nullopt); },
-            [&](const fuzz::Done& done) {
-              EXPECT_TRUE(failures_of(done).empty()) << failures_of(done).at(0).message;
-              result = done.first.result.value_or(result);
-            },
-            [] { return true; });
+  queue.run([&] { return std::exchange(next, std::nullopt); },
+            [&](const runs::Run& run) {
+              EXPECT_TRUE(failures_of(run.done).empty()) << failures_of(run.done).at(0).message;
+              result = run.done.first.result.value_or(result);
+              return true;
+            });
   return result;
 }
 

@@ -129,11 +129,6 @@ int not_retold(const System& system, const std::string& file) {
   return kAborted;
 }
 
-int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
-               char** argv) {
-  return parse_and_run(program, system.name, action, argc, argv);
-}
-
 int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,
                   char** argv) {
   set_help_formatter(program);

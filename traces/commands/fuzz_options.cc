@@ -53,7 +53,6 @@ void FuzzOptions::check() {
   fuzzer.stops_at_first = stops_at_first;
   search_of(shrink, "--shrink");
   fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
-  fuzzer.pool.processor_us = terminal::processor_us;
   fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);
   schedule.repeat_percent = static_cast<unsigned>(natural(repeat, "--repeat", 0, 100));
   schedule.seed_base = seed_base.empty() ? terminal::new_seed_base(system.commit)

@@ -76,10 +76,4 @@ void add_call_filters(CLI::App& command, Shown& shown);
 // The options for `from`, `until`, `follow`, `color` and `quiet`.
 void add_shown(CLI::App& command, Shown& shown);
 
-// Returns the command, for the system's further options. Ownership: `system` and `shown` outlive
-// `action`, which is set if the command is chosen.
-CLI::App& add_replay(CLI::App& program, const System& system, Shown& shown,
-                     std::function<int()>& action,
-                     std::function<Replayed(const traces::Trace&, const std::string& file)> run);
-
 }  // namespace commands

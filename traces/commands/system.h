@@ -68,9 +68,8 @@ struct System {
   bool has_signatures = false;
   // What its runs check, each in a few words. Null: it is not known.
   std::optional<std::vector<std::string>> checks = {};
-  std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
-  bool keeps_files_of_others = false;      // although it is a trial
-  bool can_aim = false;                    // its subject() has `aiming`
+  bool keeps_files_of_others = false;  // although it is a trial
+  bool can_aim = false;                // its subject() has `aiming`
   // People edit its programs and keep its traces. So shrinking names each fault by a call, and a
   // trace that has come to hold is tried again (traces/search/stored/retry.h).
   bool retries_traces = false;
@@ -158,24 +157,10 @@ struct System {
 // Carries out the command that the user chose, and returns the exit code.
 using Action = std::function<int()>;
 
-// Each adds a command, which sets `action` if it is chosen. Ownership: `system` outlives that.
-void add_fuzz(CLI::App& program, const System& system, Action& action);
-void add_report(CLI::App& program, const System& system, Action& action);
-void add_campaign(CLI::App& program, const System& system, Action& action);
-void add_diff(CLI::App& program, const System& system, Action& action);
-void add_shrink(CLI::App& program, const System& system, Action& action);
-void add_explain(CLI::App& program, System& system, Action& action);
-void add_debug(CLI::App& program, const System& system, Action& action);
-void add_view(CLI::App& program, const System& system, Action& action);
-void add_export(CLI::App& program, const System& system, Action& action);
-// For them: when `command` is chosen, `action` catches Ctrl-C and does the work.
+// When `command` is chosen, `action` catches Ctrl-C and does the work.
 void when_chosen(CLI::App& command, Action& action, Action work);
 
 // The exit code when System::retold() has returned null. Says why.
 int not_retold(const System& system, const std::string& file);
-
-// Parses the command line, carries out `action`, and prints errors. Returns the exit code.
-int run_chosen(CLI::App& program, const System& system, const Action& action, int argc,
-               char** argv);
 
 }  // namespace commands

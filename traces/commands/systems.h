@@ -94,7 +94,8 @@ faults::Json overview_json(const System& system, const fuzz::Overview& overview,
 // Adds --live, for systems whose machines print.
 CLI::Option* add_live(CLI::App& command, Shown& shown);
 
-// As run_chosen(). `name`: of the program, for errors.
+// Parses the command line, carries out `action`, and prints errors. Returns the exit code.
+// `name`: of the program, for errors.
 int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,
                   char** argv);
 

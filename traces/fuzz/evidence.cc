@@ -30,15 +30,11 @@ bool Evidence::tests_nothing() const {
          has_kind(gaps, traces::BlindSpot::Kind::no_write);
 }
 
-void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks,
-                          const std::vector<std::string>& warnings) {
+void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks) {
   using enum traces::BlindSpot::Kind;
   checked = checks;
   if (checked && checked->empty()) {
     blind_spots.insert({.kind = no_check});
-  }
-  for (const std::string& warning : warnings) {
-    blind_spots.insert({.kind = other, .subject = warning});
   }
 }
 

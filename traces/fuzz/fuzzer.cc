@@ -94,9 +94,11 @@ void Fuzzer::add_failed_run(const Result& result) {
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
 // others wait for the next campaign.
 void Fuzzer::run() {
-  runs::Queue::Options options = runs::options_from(options_.pool, around_.clock);
-  options.keeps_order = false;
-  runs::Queue queue(subject_, options);
+  runs::Queue queue(subject_, {.jobs = options_.pool.jobs,
+                               .hang_after_us = options_.pool.hang_after_us,
+                               .keeps_order = false,
+                               .interrupted = {},
+                               .clock = around_.clock});
   const auto take_run = [this](const runs::Run& run) {
     take(run.done);
     if (run.done.first.task.aimed) {

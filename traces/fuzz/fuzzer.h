@@ -12,7 +12,8 @@
 #include <vector>
 
 #include "traces/fuzz/campaign.h"
-#include "traces/runs/runs.h"
+#include "traces/runs/done.h"
+#include "traces/runs/worker.h"
 #include "traces/search/seeds/guide.h"
 #include "traces/search/seeds/schedule.h"
 
@@ -50,7 +51,7 @@ struct FailedRun {
 
 // What the fuzzer needs from its caller.
 struct Surroundings {
-  Clock clock;
+  std::function<std::int64_t()> clock;  // in microseconds; it never goes back
   std::function<bool()> interrupted;
   // Called for each failing run.
   std::function<void(const FailedRun&)> failed;
@@ -63,6 +64,11 @@ struct Surroundings {
       keep_trace;
   // Called several times per second.
   std::function<void(const Totals&, std::int64_t elapsed_us)> progress;
+};
+
+struct PoolOptions {
+  std::size_t jobs = 1;
+  std::int64_t hang_after_us = 60'000'000;  // of processor time (runs/processes/hang_watch.h)
 };
 
 struct FuzzerOptions {

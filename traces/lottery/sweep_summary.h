@@ -10,7 +10,7 @@
 #include "properties/universe/probes.h"
 #include "traces/conclusion.h"
 #include "traces/lottery/run_options.h"
-#include "traces/runs/runs.h"
+#include "traces/runs/done.h"
 
 namespace cli {
 

@@ -141,14 +141,6 @@ bool Queue::hand_over(const Take& take) {
   return true;
 }
 
-Queue::Options options_from(const fuzz::PoolOptions& pool, fuzz::Clock clock) {
-  return {.jobs = pool.jobs,
-          .hang_after_us = pool.hang_after_us,
-          .interrupted = {},
-          .clock = std::move(clock),
-          .processor_us = pool.processor_us};
-}
-
 std::optional<Run> run_one(const commands::System& system, Replay replay) {
   Queue queue(
       system,

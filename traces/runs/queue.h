@@ -8,6 +8,7 @@
 #include "traces/commands/system.h"
 #include "traces/runs/processes/workers.h"
 #include "traces/runs/recipe.h"
+#include "traces/runs/worker.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 
@@ -22,7 +23,7 @@ class Queue {
     bool keeps_order = true;
     bool repeats_from_second_0 = false;  // no second run of a task resumes from a snapshot
     std::function<bool()> interrupted = terminal::interrupted;  // may be empty
-    fuzz::Clock clock = terminal::monotonic_us;
+    std::function<std::int64_t()> clock = terminal::monotonic_us;
     std::function<std::int64_t(pid_t)> processor_us = terminal::processor_us;
   };
   // Null: there is no recipe now. It is asked again after the next result.
@@ -68,9 +69,6 @@ class Queue {
   std::uint64_t next_number_ = 0;
   Workers workers_;
 };
-
-// For released code, which has its own clock and decides itself when it is interrupted.
-Queue::Options options_from(const fuzz::PoolOptions& pool, fuzz::Clock clock);
 
 // A queue for a single recipe. Null: the user has interrupted it (RunHow::heeds_interrupts).
 std::optional<Run> run_one(const commands::System& system, Replay replay);

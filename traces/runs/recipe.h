@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "traces/runs/runs.h"
+#include "traces/runs/done.h"
 #include "traces/search/aimed/targets.h"
 #include "traces/search/orders/record.h"
 #include "traces/shrink/shrinking.h"

@@ -230,7 +230,7 @@ traces::Trace drawn_apart(const System& system, const fuzz::Task& task) {
 fuzz::Evidence evidence_of(const commands::System& system) {
   const System* const own = as_own(system);
   fuzz::Evidence evidence = own == nullptr ? fuzz::Evidence() : own->evidence;
-  evidence.set_checks(system.checks, system.warnings);
+  evidence.set_checks(system.checks);
   return evidence;
 }
 

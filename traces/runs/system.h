@@ -165,7 +165,7 @@ const System* as_own(const commands::System& system);
 std::shared_ptr<const System> borrowed(const System& system);
 // System::draw(), in another process. Errors: std::runtime_error if that dies.
 traces::Trace drawn_apart(const System& system, const fuzz::Task& task);
-// System::evidence, with the released members `checks` and `warnings`.
+// System::evidence, with System::checks.
 fuzz::Evidence evidence_of(const commands::System& system);
 // System::failed_run.
 std::optional<fuzz::Result> failed_run_of(const commands::System& system);

@@ -12,9 +12,4 @@ void answer_now(const Result& result) {
   runs::answer_and_exit([&] { return to_text(result); });
 }
 
-Worker start_worker(const Subject& subject, const Task& task) {
-  const runs::WorkerProcess process = runs::start_worker_process(runs::job_for(subject, task));
-  return {process.pid, process.answer, process.output};
-}
-
 }  // namespace fuzz

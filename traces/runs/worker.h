@@ -1,8 +1,6 @@
-// Released: how a campaign makes runs, and single workers. Subject adapts a system (system.h) for
-// code that knows only seeds. The functions adapt to processes/worker_process.h.
+// A system as code that knows only seeds sees it (subject.h), and the two ways in which a worker
+// gives its result.
 #pragma once
-
-#include <sys/types.h>
 
 #include <cstdint>
 #include <functional>
@@ -44,16 +42,5 @@ struct Subject {
 
 // In a worker: sends the result and ends the process, without returning from Subject::run.
 [[noreturn]] void answer_now(const Result& result);
-
-// A worker as its parent sees it: the process, and the reading ends of the pipes for its answer and
-// its output. Both are non-blocking.
-struct Worker {
-  pid_t pid = -1;
-  int answer = -1;
-  int output = -1;
-};
-
-// Errors: std::runtime_error if the system cannot provide a process or a pipe.
-Worker start_worker(const Subject& subject, const Task& task);
 
 }  // namespace fuzz

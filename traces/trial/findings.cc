@@ -3,7 +3,7 @@
 #include "traces/commands/explanation.h"
 #include "traces/commands/shrink.h"
 #include "traces/shrink/driver/experiments.h"
-#include "traces/trial/trial_system.h"
+#include "traces/trial/setup_of.h"
 #include "traces/view/page.h"
 
 namespace trial {
@@ -22,16 +22,6 @@ std::string retold_with_causes(const Trial& trial, const traces::Trace& trace,
 }
 
 }  // namespace
-
-std::vector<story::Line> all_lines(const story::Story& story, story::Words& words) {
-  std::vector<story::Line> lines;
-  for (const story::Step& step : commands::all_steps(story)) {
-    lines.push_back(words.line(step));
-  }
-  return lines;
-}
-
-std::size_t size_of(const traces::Trace& trace) { return commands::parts_of(trace); }
 
 std::optional<Smaller> make_small(const Trial& trial, const traces::Trace& trace, double budget_s,
                                   std::size_t jobs, const std::function<bool()>& interrupted) {

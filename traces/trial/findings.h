@@ -4,19 +4,11 @@
 #include <functional>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "traces/story/words.h"
 #include "traces/trace.h"
 #include "traces/trial/trial.h"
 
 namespace trial {
-
-// All events and faults of a run, in the order of time. REQUIRES: `words` are those of the story.
-std::vector<story::Line> all_lines(const story::Story& story, story::Words& words);
-
-// How many faults and steps the recipe has.
-std::size_t size_of(const traces::Trace& trace);
 
 struct Smaller {
   traces::Trace trace;

@@ -51,7 +51,7 @@ struct Play {
   // Without `recipe`: makes the plan, from a function that draws the plan of any branch of the
   // seed.
   std::function<faults::Plan(const std::function<faults::Plan(const fuzz::Branch&)>&)> plan = {};
-  aim::Seen* seen = nullptr;  // gets the call sites of the run; needs Source::targets
+  aim::Seen* seen = nullptr;  // gets the call sites of the run; needs Setup::watched
   // True: nobody keeps the trace if the run holds, so it then lacks the hashes of its files.
   bool drops_trace_that_holds = false;
   orders::Steering* steering = nullptr;  // for a recipe with an order; gets its record

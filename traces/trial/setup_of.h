@@ -1,5 +1,4 @@
-// Adapts the released Trial to the engine, and to the interface of a system. Its source file is the
-// only one that reads Trial::source.
+// A trial as a setup for the engine, and as a system for searches and commands.
 #pragma once
 
 #include <memory>
@@ -12,6 +11,6 @@ namespace trial {
 
 // Ownership: `trial` outlives the results.
 Setup setup_of(const Trial& trial);
-std::unique_ptr<SetupSystem> own_system_of(const Trial& trial, const std::string& called_as);
+std::unique_ptr<SetupSystem> system_of(const Trial& trial, const std::string& called_as);
 
 }  // namespace trial

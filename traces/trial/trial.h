@@ -28,13 +28,6 @@
 #include "traces/trace.h"
 #include "traces/trial/run.h"
 
-namespace aim {
-struct Targets;
-}
-namespace fuzz {
-struct FindingView;
-struct SourcePlace;
-}
 namespace guests {
 class Started;
 }
@@ -59,7 +52,7 @@ class Scene {
   virtual void end() {}
   // Called when the faults are over.
   virtual void calm_begins() {}
-  // For Trial::source: the hashes of the files that have run so far, by their paths.
+  // For a Compose project: the hashes of the files that have run so far, by their paths.
   virtual faults::Json files() const { return {}; }
   // For a run whose start-up is shared by several seeds (Run::is_starting_up()). The first is its
   // last event. The second comes right after it, and is the first thing that may depend on the
@@ -68,7 +61,7 @@ class Scene {
   virtual void seed_begins() {}
   // For the debugger: the guest that runs on this machine now. Null: none.
   virtual guests::Started* guest_of(const std::string& /*machine*/) { return nullptr; }
-  // For Trial::source: further members that the trace of a failure notes. Null: none.
+  // For a Compose project: further members that the trace of a failure notes. Null: none.
   virtual faults::Json notes() const { return {}; }
   // Called last, however the run has ended. Returns what it could not see. `calls`: as far as they
   // were watched (Play::watches_calls).
@@ -79,35 +72,6 @@ class Scene {
 struct Sometimes {
   std::string situation;
   unsigned percent = 0;  // of the seeds that must reach it; in any case one
-};
-
-class Boots;
-
-// Released: where a trial comes from that a program has read from files. setup_of.h adapts it.
-struct Source {
-  faults::Json noted;   // in the scenario of its traces, under the name `member`
-  std::string file;     // the main one
-  std::string content;  // for campaigns: JSON with `member`, which changes when the trial does
-  std::string command;  // that runs it, without a seed
-  traces::Redactor redactor = {};  // of its secrets
-  // What its runs check, each in a few words. Null: it is not known.
-  std::optional<std::vector<std::string>> checks = {};
-  std::vector<std::string> warnings = {};  // reasons not to trust it when it holds
-  // Why seed 1 cannot even start without faults. A sweep then tries no further seed.
-  std::optional<Violation> set_up_failure = {};
-  std::string member = "compose";
-  std::string place_of_kinds = {};  // where its files list the kinds of faults, for messages
-  std::function<void(traces::Trace&)> on_read = {};  // may change a trace after it is read
-  std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
-  // The fuzz::Result, as text, of a run without faults that has already failed. Empty: none has.
-  std::string failed_run = {};
-  std::shared_ptr<const aim::Targets> targets = {};  // of the aimed search; null: it has none
-  std::function<std::string(const traces::Trace&)> advice = {};  // see System::advice_for()
-  std::string version = {};       // of drawproof
-  bool has_changed = false;       // since the trace was made that the trial is for
-  std::string regressions = {};   // the folder whose traces a sweep replays first, by default
-  // Where reports place a finding. `trace`: its trace; null: it has none.
-  std::function<fuzz::SourcePlace(const fuzz::FindingView&, const traces::Trace* trace)> place_of = {};
 };
 
 struct Trial {
@@ -140,7 +104,6 @@ struct Trial {
   // several seeds draw. Not for steps that carry unique ids.
   bool may_mix_steps = false;
   std::chrono::milliseconds faults_from{0};  // 0: a twentieth of `lasts`
-  std::optional<Source> source = {};
   // The faults of every seed. Null: each seed draws its own.
   std::optional<faults::Plan> plan = {};
 };

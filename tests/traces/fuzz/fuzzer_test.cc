@@ -10,6 +10,7 @@
 #include <cstdlib>
 
 #include "tests/traces/fuzz/support.h"
+#include "traces/runs/queue.h"
 
 namespace fuzz_test {
 namespace {
@@ -154,11 +155,12 @@ TEST(Fuzzer, WorkersDieWithTheirParent) {
         pause();
       }
     };
-    fuzz::Pool pool({setting.run, {}, {}}, {2, 60'000'000}, now_us);
-    pool.start({});
-    pool.start({});
-    const char ready = 1;
-    _exit(write(ends[1], &ready, 1) == 1 && pause() == -1 ? 0 : 1);
+    runs::Queue queue({setting.run, {}, {}}, {.jobs = 2});
+    queue.run([] { return std::optional<runs::Recipe>(Task()); }, {}, [&, calls = 0]() mutable {
+      const char ready = 1;
+      return ++calls == 1 || (write(ends[1], &ready, 1) == 1 && pause() == -1);  // both have started
+    });
+    _exit(1);
   }
   close(ends[1]);
   char ready = 0;

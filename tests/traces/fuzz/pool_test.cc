@@ -1,5 +1,5 @@
 // Every way in which the process of a run can end is told apart, and none ends the others.
-#include "traces/runs/pool.h"
+#include "traces/runs/queue.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -82,18 +82,23 @@ Result behave(const Task& task) {
 
 // All of them, with so many at once.
 std::vector<Ending> endings_of(std::vector<Task> tasks, std::size_t jobs,
-                               std::int64_t hang_after_us = 60'000'000) {
-  fuzz::Pool pool({behave, {}, {}}, {jobs, hang_after_us}, now_us);
+                               std::int64_t hang_after_us = 60'000'000,
+                               const std::function<Result(const Task&)>& run = behave) {
+  runs::Queue queue({run, {}, {}},
+                    {.jobs = jobs, .hang_after_us = hang_after_us, .keeps_order = false});
+  const auto next = [&]() -> std::optional<runs::Recipe> {
+    if (tasks.empty()) {
+      return std::nullopt;
+    }
+    const Task task = tasks.back();
+    tasks.pop_back();
+    return task;
+  };
   std::vector<Ending> endings;
-  while (!tasks.empty() || pool.running() > 0) {
-    while (!tasks.empty() && !pool.full()) {
-      pool.start(tasks.back());
-      tasks.pop_back();
-    }
-    for (Ending& ending : pool.wait(50)) {
-      endings.push_back(std::move(ending));
-    }
-  }
+  queue.run(next, [&](const runs::Run& made) {
+    endings.push_back(made.done.first);
+    return true;
+  });
   return endings;
 }
 
@@ -188,13 +193,7 @@ Ending ending_within(std::int64_t hang_after_us, const std::function<void()>& wo
     work();
     return holding(task.seed);
   };
-  fuzz::Pool pool({run, {}, {}}, {1, hang_after_us}, now_us);
-  pool.start({});
-  std::vector<Ending> endings;
-  while (endings.empty()) {
-    endings = pool.wait(10);
-  }
-  return endings[0];
+  return endings_of({Task()}, 1, hang_after_us, run).at(0);
 }
 
 TEST(Pool, AWorkerThatSpinsHangs) {
@@ -261,30 +260,24 @@ TEST(Pool, DescriptorsAreNeitherInheritedNorLost) {
     }
     return result;
   };
-  fuzz::Pool pool({count_open, {}, {}}, {1, 60'000'000}, now_us);
-  for (int i = 0; i < 100; ++i) {
-    pool.start({});
-    std::vector<Ending> endings;
-    while (endings.empty()) {
-      endings = pool.wait(1000);
-    }
-    ASSERT_TRUE(endings[0].result) << endings[0].diagnostics;
-    EXPECT_EQ(endings[0].result->events, 4u);
+  for (const Ending& ending : endings_of(std::vector<Task>(100), 1, 60'000'000, count_open)) {
+    ASSERT_TRUE(ending.result) << ending.diagnostics;
+    EXPECT_EQ(ending.result->events, 4u);
   }
   close(held);
   setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 TEST(Pool, StoppingKillsWhatRuns) {
-  fuzz::Pool pool({behave, {}, {}}, {2, 60'000'000}, now_us);
-  Task task;
-  task.seed = kHang;
-  pool.start(task);
-  pool.start(task);
-  EXPECT_TRUE(pool.full());
-  EXPECT_TRUE(pool.wait(50).empty());
-  pool.stop();
-  EXPECT_EQ(pool.running(), 0u);
+  runs::Queue queue({behave, {}, {}}, {.jobs = 2});
+  int started = 0;
+  const auto next = [&]() -> std::optional<runs::Recipe> {
+    ++started;
+    return Task{.seed = kHang};
+  };
+  EXPECT_FALSE(queue.run(next, {}, [&] { return started == 0; }));
+  EXPECT_EQ(started, 2);
+  EXPECT_EQ(waitpid(-1, nullptr, WNOHANG), -1) << "no child is left";
 }
 
 // How often the next of 400 blocks lies below the one before.
@@ -303,17 +296,9 @@ TEST(Pool, ASecondRunHasItsHeapInDisorder) {
   if (kSanitized) {
     GTEST_SKIP() << "another allocator";
   }
-  fuzz::Pool pool({descents, {}, {}}, {1, 60'000'000}, now_us);
   std::vector<std::uint64_t> counts;
   for (const bool second : {false, true}) {
-    Task task;
-    task.second = second;
-    pool.start(task);
-    std::vector<Ending> endings;
-    while (endings.empty()) {
-      endings = pool.wait(1000);
-    }
-    counts.push_back(endings[0].result->events);
+    counts.push_back(endings_of({Task{.second = second}}, 1, 60'000'000, descents).at(0).result->events);
   }
   EXPECT_LT(counts[0], 100u);
   EXPECT_GT(counts[1], 120u);

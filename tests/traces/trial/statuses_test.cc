@@ -6,7 +6,6 @@
 
 #include "tests/support/folder.h"
 #include "tests/traces/trial/captured.h"
-#include "traces/trial/trial_system.h"
 
 namespace trial_test {
 namespace {
@@ -116,23 +115,6 @@ TEST_F(Statuses, SarifNamesTheSourceOfTheTrialAndDescribesItsRules) {
     EXPECT_NE(rule.at("shortDescription").at("text"), "");
     EXPECT_NE(rule.at("fullDescription").at("text"), "");
   }
-}
-
-TEST_F(Statuses, ACampaignShowsTheChecksAndWarningsOfItsSystem) {
-  const trial::Trial sound = till(false);
-  const auto system = trial::system_of(sound, "till");
-  system->checks = {"that the sum is right"};
-  system->warnings = {"the till is never restarted"};
-  CLI::App program;
-  commands::Action action;
-  commands::add_fuzz(program, *system, action);
-  program.parse("fuzz --runs 1 --db " + folder_.file("c.db") + " --findings " + folder_.file("f"));
-  testing::internal::CaptureStdout();
-  const int code = action();
-  const std::string out = testing::internal::GetCapturedStdout();
-  EXPECT_EQ(code, 6);
-  EXPECT_NE(out.find("that the sum is right"), std::string::npos) << out;
-  EXPECT_NE(out.find("the till is never restarted"), std::string::npos) << out;
 }
 
 }  // namespace

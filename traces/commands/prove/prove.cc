@@ -3,10 +3,10 @@
 
 #include "traces/commands/own_files.h"
 #include "traces/commands/prove/counterexample.h"
-#include "traces/commands/prove/every_fault.h"
 #include "traces/commands/prove/order_options.h"
 #include "traces/commands/systems.h"
 #include "traces/fuzz/duration.h"
+#include "traces/search/faults/every_fault.h"
 #include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
@@ -160,7 +160,9 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   for (unsigned faults = 1; faults <= how.faults; ++faults) {
     for (const FaultSpace& space : spaces) {
       searches.emplace_back([&, faults] {
-        return (faults == 1 ? try_every_fault : try_every_pair)(system, space, how);
+        return with_counterexample(system, how,
+                                   faults == 1 ? search::every_fault(system, space, how)
+                                               : search::every_pair(system, space, how));
       });
     }
   }

@@ -92,7 +92,4 @@ struct Prover {
   virtual std::vector<FaultSpace> scenes(const Proving& /*how*/) { return {}; }
 };
 
-void add_prove(CLI::App& program, const System& system, std::shared_ptr<Prover> prover,
-               Action& action);
-
 }  // namespace commands

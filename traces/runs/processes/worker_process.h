@@ -19,7 +19,7 @@ struct Job {
   // Called in this process before each fork, which inherits what it does. May be empty.
   std::function<void()> prepare = {};
   // True: it inherits only its pipes, and what it prints is kept as diagnostics. False: it has the
-  // descriptors of this process, on which the callbacks of released functions may rely.
+  // descriptors of this process, on which the callbacks of a trial may rely.
   bool is_isolated = false;
   bool changes_memory_layout = false;  // of the fork (heap.h)
   // Not empty: these arguments start this program again, in place of `work`. It must then call

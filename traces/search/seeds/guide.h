@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "traces/runs/runs.h"
+#include "traces/runs/done.h"
 #include "traces/search/seeds/corpus.h"
 
 namespace fuzz {

@@ -1,4 +1,4 @@
-// Released: the options and the result of a sweep over seeds. sweep_seeds() adapts to seeds.h.
+// The options and the result of a sweep over seeds. sweep_seeds() adapts to seeds.h.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/runs/runs.h"
+#include "traces/runs/done.h"
 #include "traces/runs/worker.h"
 #include "traces/trace.h"
 

@@ -7,7 +7,7 @@
 
 namespace trial {
 
-// As the released functions of these names (traces/trial/play.h).
+// As the functions of these names in traces/trial/play.h.
 Played play(const Setup& setup, const Play& how);
 traces::Trace recipe_of(const Setup& setup, const Play& how);
 
