@@ -20,6 +20,8 @@ class Watch;
 
 namespace trial {
 
+class Boots;
+
 class ReferenceRuns;
 struct Inquiry;
 
