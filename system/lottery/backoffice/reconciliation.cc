@@ -154,16 +154,17 @@ env::awaitable<Reply> Reconciliation::credit_unless_refunded(StrayView charge, S
   if (standing.is == unknown) {
     co_return no_answer();
   }
+  if (standing.refunded_in_parts > 0) {
+    co_return reply_with(409, ErrorView{"refunded",
+                                        "A part of this charge was refunded by hand. Settle it "
+                                        "without a customer, which refunds the rest. If that "
+                                        "refund fails, its row is listed for you to settle."});
+  }
   if (standing.is != absent && standing.is != failed) {
     probe::hit<"desk.refunded_charge_is_not_credited">();
     co_return reply_with(409, ErrorView{"refunded",
                                         "The provider has refunded this charge, so the buyer has "
                                         "the money. Settle it without a customer."});
-  }
-  if (standing.refunded_in_parts > 0) {
-    co_return reply_with(409, ErrorView{"refunded",
-                                        "A part of this charge was refunded by hand. Settle it "
-                                        "without a customer, which refunds the rest."});
   }
   if (standing.is == absent) {
     const Reply claimed = co_await claim(charge.movement, "balance");

@@ -38,12 +38,12 @@ std::string Stripe::state_of_dispute(const std::string& status) {
 }
 
 // The ledger puts the whole price on the balance when a refund fails. So the refund of what is left
-// after a partial one never fails for the ledger. Its failure is a row that fits no payment, which
-// has the right amount and which staff settle.
+// after a partial one counts as made. Its failure is a row that fits no payment, which has the
+// right amount and which staff settle.
 Standing Stripe::standing_of(const rpc::Json& object, std::int64_t price) {
   Standing standing = standing_of(object);
   if (standing.is == Standing::Is::failed && number(object, "amount") < price) {
-    standing.is = Standing::Is::processing;
+    standing.is = Standing::Is::succeeded;
   }
   return standing;
 }
@@ -107,7 +107,7 @@ env::awaitable<Heard> Stripe::hear(rpc::HttpRequest event) {
     std::string target = "/v1/payment_intents/" + text(object, "payment_intent");
     const Said intent = co_await get(std::move(target));
     if (intent.status != 200) {
-      co_return Heard{503};
+      co_return Heard{intent.status == 404 ? 200 : 503};
     }
     standing = standing_of(object, number(intent.body, "amount"));
   }
