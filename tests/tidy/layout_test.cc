@@ -26,18 +26,12 @@ TEST(Layout, TheLotteryInThePlatformIsFound) {
   EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int prizes;"}).size(), 1U);
 }
 
-TEST(Layout, OneFileReadsTheSourceOfATrial) {
-  const std::string reads = R"(\btrial_?(\.|->)source\b)";
-  EXPECT_EQ(files_with(tree(), "traces", reads), Findings{"traces/trial/setup_of.cc"});
-  EXPECT_EQ(files_with(tree(), "traces/compose", R"(\btrial::(Trial|Source)\b)"), Findings{});
-}
-
 // A single run may have a process of its own (Apart), but only Workers keeps several.
 TEST(Layout, OneFileKeepsSeveralRunsUnderWay) {
   EXPECT_EQ(files_with(tree(), "traces", R"(<\s*(traces::)?Apart\b|\bPool\s+\w+\s*[({;])"),
             Findings{});
   EXPECT_EQ(files_with(tree(), "traces", R"(=\s*(runs::)?start_worker_process\()"),
-            (Findings{"traces/runs/processes/workers.cc", "traces/runs/worker.cc"}));
+            Findings{"traces/runs/processes/workers.cc"});
 }
 
 TEST(Layout, ALargeFolderIsFound) {

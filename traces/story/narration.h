@@ -1,6 +1,6 @@
 // What only a system knows about telling its runs: the words for its events, which of them matter,
-// and the tables beside its timeline. Every member may stay empty. A story in whose narration all
-// are empty is told as by release 0.2.0. Texts are shown as text, never as markup.
+// and the tables beside its timeline. Every member may stay empty. Texts are shown as text, never
+// as markup.
 #pragma once
 
 #include <cstddef>

@@ -51,7 +51,6 @@ Installation::Installation(const Releases& releases) {
   };
   run({releases.earlier.empty() ? releases.later : releases.earlier,
        {"cluster", "new", "/lottery", "--draw-every", "20"}});
-  run({releases.later, {"cluster", "new", "/later", "--draw-every", "20"}});
   certify("authority", {});
   auto deployment = faults::parse_json(files_of(desk, "/lottery/").at(kDeployment), kDeployment);
   for (faults::Json& site : deployment.at("sites")) {
@@ -66,13 +65,6 @@ Installation::Installation(const Releases& releases) {
                    "subjectAltName=DNS:" + name, "-addext", "basicConstraints=CA:FALSE"});
   }
   Files all = files_of(desk, keys);
-  // A start computes all values of the beacon. The 3,000,000 of release 0.1.0 would take half of a
-  // universe's time, so it gets as many as the later one.
-  auto secrets = faults::Json::parse(all.at(keys + "secrets.json"));
-  secrets["last_round"] =
-      faults::Json::parse(files_of(desk, "/later/").at("/later/keys/secrets.json"))
-          .at("last_round");
-  all.at(keys + "secrets.json") = secrets.dump();
   for (auto& [name, own] : files) {
     own[kDeployment] = deployment.dump();
     for (const std::string& file : {keys + "authority.pem", keys + "secrets.json",

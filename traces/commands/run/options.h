@@ -49,8 +49,7 @@ void add_common_run_options(CLI::App& command, RunOptions& options);
 // Adds them, and those of a system that prints each event of --seed and the digests of a sweep.
 void add_run_options(CLI::App& command, RunOptions& options);
 
-// Adds --plan, --workload, --print-*, --stop-on and --save-traces after either of those. They stand
-// apart because released programs call add_run_options() and may have options of these names.
+// Adds --plan, --workload, --print-*, --stop-on and --save-traces after either of those.
 void add_recipe_options(CLI::App& command, RunOptions& options);
 
 }  // namespace commands

@@ -1,5 +1,5 @@
-// The one limit for a run that hangs. It belongs to the process, as Ctrl-C does, because released
-// functions start runs and have no parameter for it. hang_watch.h says how it is measured.
+// The one limit for a run that hangs. It belongs to the process, as Ctrl-C does. hang_watch.h says
+// how it is measured.
 #pragma once
 
 #include <cstdint>
