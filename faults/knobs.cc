@@ -30,8 +30,14 @@ std::uint32_t add(std::uint32_t rate, std::int64_t more, std::int64_t highest) {
 
 void slow_down(simnet::DiskFaults& faults, const UnderWay& under_way) {
   const std::int64_t usual = faults.cost_permille;
+  const bool is_slow_anyway = usual != kPermille || faults.stall_permille != 0;
+  if (!is_slow_anyway && any_of(Kind::disk_slow, under_way)) {
+    faults.slow_until = {};
+  }
   for (const Fault* fault : under_way) {
     if (fault->kind == Kind::disk_slow) {
+      const simnet::Time end(std::chrono::milliseconds(fault->at_ms + fault->for_ms));
+      faults.slow_until = std::max(faults.slow_until, end);
       faults.cost_permille =
           std::max(faults.cost_permille,
                    static_cast<std::uint32_t>(std::min(kSlowest_permille, usual * fault->value)));

@@ -315,7 +315,7 @@ void Disk::spend(Duration cost, std::string_view file) {
   if (!hooks_.on_cost || observed_) {
     return;
   }
-  if (faulty_) {
+  if (faulty_ && (!hooks_.start_of_call || hooks_.start_of_call() < faults_.slow_until)) {
     cost = Duration(cost.count() * faults_.cost_permille / 1000);
     if (faults_.stall_permille != 0 && ratio(faults_.draw("stall", hash_bytes(file), stats_.calls),
                                              faults_.stall_permille, 1000)) {

@@ -54,6 +54,9 @@ struct DiskFaults {
   std::uint32_t cost_permille = 1000;  // how long calls take, relative to DiskOptions
   std::uint32_t stall_permille = 0;    // reads, writes and syncs that take `stall` longer
   Duration stall{};
+  // Calls that begin from then on are not slowed. A task makes all its calls in one event, so
+  // resetting the members above at that time would come too late for them.
+  Time slow_until = Time::max();
   // Silent faults, and sectors that cannot be read. The rates are in parts per million of the
   // sectors that are written or read.
   bool lying_sync = false;                  // sync reports success and does nothing

@@ -56,6 +56,8 @@ struct DiskHooks {
   std::function<void()> on_power_cut;
   // The file is created, written, cut, renamed or removed.
   std::function<void(std::string_view file)> on_change = {};
+  // When a call begins that is made now: after those that on_cost was told of.
+  std::function<Time()> start_of_call = {};
 };
 
 struct DiskStats {

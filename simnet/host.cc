@@ -48,6 +48,7 @@ Disk& Host::disk() {
 std::unique_ptr<Disk> Host::make_disk() {
   DiskHooks hooks;
   hooks.on_cost = [this](Duration cost) { spend(cost); };
+  hooks.start_of_call = [this] { return std::max(busy_until_, world_.now()); };
   hooks.on_sync = [this](std::string_view, std::uint64_t hash) {
     world_.note(id_, EventKind::disk, hash);
   };

@@ -92,6 +92,20 @@ TEST_F(Disks, TheSlowestDiskAndTheLongestStallCount) {
   EXPECT_FALSE(now().any());
 }
 
+TEST_F(Disks, CallsOfOneTaskAreSlowOnlyUntilTheFaultEnds) {
+  Fault stalling = with_value(fault(Kind::disk_slow, 100, 1000, {"a"}), 1);
+  stalling.stall_permille = 1000;
+  stalling.stall_ms = 300;
+  start({stalling});
+  ASSERT_EQ(open(), DiskStatus::ok);
+  run_to(200);
+  for (int i = 0; i < 100; ++i) {
+    ASSERT_EQ(write('a'), DiskStatus::ok);
+  }
+  EXPECT_GE(host("a").busy_until(), simnet::Time(1100ms));
+  EXPECT_LT(host("a").busy_until(), simnet::Time(1500ms));
+}
+
 TEST_F(Disks, TheSlowestDiskIsBounded) {
   simnet::DiskFaults own;
   own.cost_permille = 2'000'000;
