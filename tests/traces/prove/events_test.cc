@@ -86,10 +86,19 @@ std::set<std::string> kinds_of_the_default_searches() {
 }
 
 TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
+  const std::set<std::string> rare{"end_bank_calls",
+                                   "record_charge declined",
+                                   "provider charge confirm waiting",
+                                   "record_movement refund_failure",
+                                   "provider payout make succeeded",
+                                   "bank answers 503",
+                                   "payments answers 429"};
   KindCollector sampled;
-  for (const char* const scenario : {"quick", "weak_bank", "checkout", "hard_provider",
-                                     "second_day", "new_provider", "limits", "shaky_gateway"}) {
-    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+  // Any change of the lottery gives the seeds other runs, so the sample grows until it has these.
+  for (std::uint64_t seed = 1;
+       seed <= 4 || (seed <= 30 && !std::ranges::includes(sampled.kinds, rare)); ++seed) {
+    for (const char* const scenario : {"quick", "weak_bank", "checkout", "hard_provider",
+                                       "second_day", "new_provider", "limits", "shaky_gateway"}) {
       sampled.run(scenario, seed);
     }
   }
@@ -101,10 +110,7 @@ TEST(SampledEvents, AreEventsOfTheSearchOrPrintedAsLeftOut) {
     };
     EXPECT_TRUE(searched.contains(kind) || std::ranges::any_of(left_out, covers)) << kind;
   }
-  for (const char* const kind :
-       {"end_bank_calls", "record_charge declined", "provider charge confirm waiting",
-        "record_movement refund_failure", "provider payout make succeeded", "bank answers 503",
-        "payments answers 429"}) {
+  for (const std::string& kind : rare) {
     EXPECT_TRUE(sampled.kinds.contains(kind)) << "the sample is too small for " << kind;
     EXPECT_TRUE(searched.contains(kind)) << kind;
   }
