@@ -125,8 +125,8 @@ Website::Response Website::sign_out(Visit* visit, std::string deed) {
 
 Website::Response Website::security(Visit* visit) {
   const rpc::HttpResponse guard = co_await ask_registry(visit, "guard");
-  if (guard.status != 200) {  // 401: what the message is about has ended this sign-in
-    co_return guard.status == 401 ? go_to("/sign-in", visit->refusal) : busy(*visit);
+  if (guard.status != 200) {
+    co_return busy(*visit);
   }
   Json view{{"page", "security"}, {"guard", rpc::parse(guard.body)}};
   co_return page(*visit, std::move(view));

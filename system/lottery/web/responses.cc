@@ -126,7 +126,7 @@ rpc::HttpResponse Website::problem(const Visit& visit, int status, std::string t
 rpc::HttpResponse Website::busy(const Visit& visit) {
   const std::string words = "Too much is going on now. Please try again";
   if (!visit.request.target.starts_with("/v1/")) {
-    return problem(visit, 503, words);
+    return visit.has_signed_out ? go_to("/sign-in", visit.refusal) : problem(visit, 503, words);
   }
   const ErrorView error{"unavailable", words + " with the same key."};
   return rpc::json_response(503, rpc::encode(error));

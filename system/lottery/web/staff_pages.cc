@@ -50,7 +50,7 @@ Website::Response Website::confirm_correction(Visit* visit, CorrectBalance corre
   Json customer = co_await look(visit, target);
   if (!customer.is_object() || customer.at("has_account") != true) {
     if (visit->is_incomplete) {
-      co_return no_answer(*visit);
+      co_return visit->has_signed_out ? busy(*visit) : no_answer(*visit);
     }
     visit->refusal = "There is no account with this name.";
     co_return co_await staff(visit);

@@ -20,6 +20,7 @@ struct Website::Visit {
   std::string refusal;  // why the form is shown again; empty: it is not
   rpc::Json subjects;   // the purchases or payouts that the page's message is about
   bool is_incomplete = false;  // something that the page should show could not be read
+  bool has_signed_out = false;  // the sign-in of `user` has ended since it was recognised
   Fields carried;       // the headers in kCarried
   bool news = false;    // `carried` has changed
   rpc::Json balance;    // of the user, as the API tells it; null: unknown

@@ -123,6 +123,7 @@ env::awaitable<bool> Website::recognise(Visit* visit) {
   const rpc::HttpResponse known = co_await ask_registry(visit, "who");
   if (known.status != 200) {
     visit->user.clear();
+    visit->has_signed_out = false;
   }
   co_return known.status == 200 || known.status == 401;
 }
@@ -251,6 +252,7 @@ env::awaitable<rpc::HttpResponse> Website::ask(Visit* visit, std::string method,
     }
   }
   rpc::HttpResponse response = co_await call_api(visit, std::move(request));
+  visit->has_signed_out |= response.status == 401 && !visit->user.empty();
   for (auto& [name, value] : visit->carried) {
     const auto found = response.headers.find(name);
     // Answers that are the same for everybody may be older than what this visitor has seen.
@@ -269,7 +271,7 @@ env::awaitable<Json> Website::look(Visit* visit, std::string_view target) {
   Response asking = ask(visit, "GET", std::string(target));
   const rpc::HttpResponse response = co_await std::move(asking);
   visit->is_incomplete = visit->is_incomplete || response.status >= 500 || response.status == 429;
-  visit->is_incomplete |= response.status == 401;  // the sign-in has ended since it was recognised
+  visit->is_incomplete |= visit->has_signed_out;
   co_return response.status == 200 ? rpc::try_parse(response.body) : Json();
 }
 

@@ -33,6 +33,23 @@ TEST(SignInThatEndsWhileAPageIsMade, SigningOutClaimsNothingFalse) {
             "/sign-in");
 }
 
+TEST(SignInThatEndsWhileAPageIsMade, APageThatNeedsTheUserLeadsToSigningIn) {
+  const std::string token = "token=" + crypto::Signer("secret").sign("form ada");
+  for (const rpc::HttpRequest& request : std::vector<rpc::HttpRequest>{
+           {"POST", "/limits", {}, token + "&kind=spending&days=1&amount=13"},
+           {"POST", "/limits", {}, token + "&amount=much"},
+           {"POST", "/breaks", {}, token + "&days=1&sure=yes"},
+           {"POST", "/payouts", {}, token + "&key=k&amount=13"},
+           {"GET", "/limits", {}, {}},
+           {"GET", "/purchases/p.1", {}, {}},
+           {"GET", "/staff", {}, {}}}) {
+    const rpc::HttpResponse response = answer_as_the_sign_in_ends(request);
+    EXPECT_EQ(response.body.find("Too much is going on"), std::string::npos) << request.target;
+    EXPECT_LT(response.status, 500) << request.target;
+  }
+  EXPECT_EQ(answer_as_the_sign_in_ends({"GET", "/limits", {}, {}}).header("location"), "/sign-in");
+}
+
 TEST(SignInThatEndsWhileAPageIsMade, ThePageSaysThatItIsIncomplete) {
   const rpc::HttpResponse page = answer_as_the_sign_in_ends({"GET", "/rules", {}, {}});
   EXPECT_NE(page.body.find("ada"), std::string::npos);
