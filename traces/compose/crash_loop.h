@@ -22,6 +22,7 @@ class CrashLoop {
   explicit CrashLoop(simnet::Duration grace);
 
   void add(const Failure& failure);
+  void clear() { failures_ = self_contained_ = 0; }
   bool is_endless() const;
   unsigned failures() const { return failures_; }  // equal ones in a row
   // Docker's, which doubles from 100 ms with each failure; but at least a second.

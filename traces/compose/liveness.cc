@@ -9,7 +9,8 @@ namespace compose {
 
 void Liveness::watch_requests(const ClientRequests& requests) {
   requests_ = &requests;
-  watched_since_ = run_.world().now();
+  const simnet::Time now = run_.world().now();
+  watched_since_ = {.reads = now, .writes = run_.is_before_faults() ? simnet::Time() : now};
 }
 
 // A client that must succeed and still waits is a failure of its own.
@@ -42,9 +43,11 @@ void Liveness::check_responses() const {
     const std::string operation = run_.cleaned(call->request.operation);
     report(run_, replicas_, kAllRespond,
            {.what = fmt::format(
-                "{} sent {} to {} after the faults had ended, and has had no response for {} s",
+                "{} sent {} to {} {}, and has had no response for {} s",
                 run_.world().host(call->caller).name(), operation,
-                run_.world().host(call->callee).name(), waited.count()),
+                run_.world().host(call->callee).name(),
+                run_.is_before_faults() ? "in a run without faults" : "after the faults had ended",
+                waited.count()),
             .signature = operation});
   }
 }
@@ -69,7 +72,13 @@ void Liveness::check_start_and_end(Replica& replica, bool is_blocked) const {
   }
 }
 
-void Liveness::check_health(Replica& replica) const {
+void Liveness::check_health(Replica& replica, bool is_blocked) const {
+  if (!is_blocked && !order_.is_settled() && order_.keeps_failing(replica) && replica.failure) {
+    report(run_, replicas_, kAllRecover,
+           {.what = replica.failure->what + ", at each start after the faults",
+            .signature = replica.failure->signature});
+    return;
+  }
   if (order_.is_settling() || replica.service.role != Role::server || replica.code) {
     return;
   }
@@ -88,7 +97,7 @@ void Liveness::check_services(bool is_blocked) const {
   }
   for (Replica& replica : replicas_) {
     if (run_.violations().empty()) {
-      check_health(replica);
+      check_health(replica, is_blocked);
     }
   }
   if (run_.violations().empty() && !order_.have_ended(Role::final) &&

@@ -14,7 +14,8 @@ class Liveness {
   Liveness(trial::Run& run, const Project& project, Replicas& replicas, StartOrder& order)
       : run_(run), project_(project), replicas_(replicas), order_(order) {}
 
-  // Each request that is sent from now on must get a response.
+  // Each request that is sent from now on must get a response. So must each earlier write, if there
+  // was no fault. An earlier read may be a long poll that its client has left.
   void watch_requests(const ClientRequests& requests);
   // A watched request that still has no response, or null.
   const calls::Call* unanswered_request() const;
@@ -26,14 +27,14 @@ class Liveness {
 
  private:
   void check_start_and_end(Replica& replica, bool is_blocked) const;
-  void check_health(Replica& replica) const;
+  void check_health(Replica& replica, bool is_blocked) const;
 
   trial::Run& run_;
   const Project& project_;
   Replicas& replicas_;
   StartOrder& order_;
   const ClientRequests* requests_ = nullptr;
-  simnet::Time watched_since_{};
+  ClientRequests::Since watched_since_{};
 };
 
 }  // namespace compose

@@ -321,7 +321,7 @@ void Scene::on_exit(Replica& replica, int code) {
   if (!replica.is_asked_to_end && code != 0) {
     note_failure(replica, code, restarts);
   } else {
-    replica.crash_loop = CrashLoop(project_.grace);
+    replica.crash_loop.clear();
   }
   if (!replica.is_asked_to_end && restarts) {
     ++replica.restarts;
@@ -341,13 +341,18 @@ void Scene::note_failure(Replica& replica, int code, bool restarts) {
   const std::string gaps = gaps_of(run_, replica);
   replica.failed_at = now;
   replica.failure = Failure{exit.what + gaps, exit.signature};
-  if (replica.service.role != Role::server || !run_.is_before_faults() || run_.is_finished()) {
+  const bool is_awaited = order_.is_calm() && !replica.service.health;  // StartOrder::keeps_failing
+  if (replica.service.role != Role::server || run_.is_finished() ||
+      !(run_.is_before_faults() || is_awaited)) {
     return;
   }
   CrashLoop& loop = replica.crash_loop;
   const bool has_changed_disk = changes_of(replica.host->disk()) != replica.disk_changes_before;
   loop.add({exit.signature, replica.started, now, !replica.has_used_network && !has_changed_disk});
   replica.host->set_restart_delay(loop.restart_delay());
+  if (!run_.is_before_faults()) {
+    return;
+  }
   const bool is_endless = restarts && loop.is_endless();
   if (is_endless) {
     report(

@@ -89,8 +89,17 @@ void StartOrder::calm_begins() {
   composer_.faults_end();
   for (Replica& replica : replicas_) {
     replica.is_healthy = false;
+    if (!run_.is_before_faults()) {
+      replica.crash_loop.clear();
+    }
   }
   update_soon();
+}
+
+bool StartOrder::keeps_failing(const Replica& replica) const {
+  return replica.service.role == Role::server && !replica.service.health && !replica.code &&
+         replica.crash_loop.failures() > 0 &&
+         (!replica.host->up() || run_.world().now() - replica.started < kSettling);
 }
 
 // Waits until all servers run and are healthy.
@@ -102,14 +111,22 @@ void StartOrder::settle() {
     }
   }
   if (is_ready && !std::exchange(is_settling_, true)) {
-    run_.world().at(run_.world().now() + kSettling, [this, since = run_.world().now()] {
-      actions_.on_settled(since, [this] {
-        is_settled_ = true;
-        composer_.check();
-        update();
-      });
-    });
+    await_stable_servers();
   }
+}
+
+void StartOrder::await_stable_servers() {
+  run_.world().at(run_.world().now() + kSettling, [this, since = run_.world().now()] {
+    if (std::ranges::any_of(replicas_, [this](const Replica& it) { return keeps_failing(it); })) {
+      await_stable_servers();
+      return;
+    }
+    actions_.on_settled(since, [this] {
+      is_settled_ = true;
+      composer_.check();
+      update();
+    });
+  });
 }
 
 void StartOrder::update_soon() {

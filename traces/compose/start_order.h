@@ -41,6 +41,9 @@ class StartOrder {
   // The first such reason of this dependent.
   std::string obstacle(const Replica& dependent);
   bool have_ended(Role role) const;
+  // For a server without a healthcheck: it has failed while no fault was active, and has not yet
+  // stayed up again. The final services wait for it.
+  bool keeps_failing(const Replica& replica) const;
   bool is_calm() const { return is_calm_; }
   // After the faults and the clients, all servers have been healthy.
   bool is_settling() const { return is_settling_; }
@@ -50,6 +53,7 @@ class StartOrder {
  private:
   void check_health(Replica& replica);
   void settle();
+  void await_stable_servers();
 
   trial::Run& run_;
   Replicas& replicas_;

@@ -62,6 +62,23 @@ TEST_F(Lamp, ADatabaseThatIsGoneAfterTheFaultsIsAFailure) {
          {"the database survives the faults", "FAIL"});
 }
 
+TEST_F(Lamp, AServerThatFailsAtEachStartAfterTheFaultsIsAFailure) {
+  edit("compose.yaml", "$$HOSTNAME'", "$$HOSTNAME || true'");
+  edit("compose.yaml", "--retry 60", "--retry 3");
+  const std::vector<std::string> words{"test", "--aim", "30", "--seeds", "1..3", "--explain", "0"};
+  expect(words, 0, {"PASS"});
+  const Variable bug("CASE", "no_second_start");
+  expect(words, 1, {"every server recovers", "already exists", "at each start after the faults"});
+}
+
+TEST_F(Lamp, AWriteThatHangsWithoutAnyFaultIsAFailure) {
+  edit("plain-curl.yaml", "sleep 2;",
+       "sleep 2; for i in a b c; do curl -m 5 -X POST shop:8000/orders/$$i; done; exit 0;");
+  search(0, {"PASS"}, {"plain-curl.yaml"});
+  const Variable bug("CASE", "kept_lock");
+  search(1, {"every request gets a response", "in a run without faults"}, {"plain-curl.yaml"});
+}
+
 TEST_F(Lamp, AJobThatOversellsMinutesLaterIsSeenWithoutAnyFault) {
   const Variable bug("CASE", "late_job");
   const Ended ended = search(1, {"Found by a run without faults", "nothing is oversold"});

@@ -82,15 +82,16 @@ bool ClientRequests::waits_for_nobody(simnet::HostId client) const {
   return own != nullptr && own->is_open() && !own->ended() && !is_being_served(*last);
 }
 
-const calls::Call* ClientRequests::unanswered(simnet::HostId client, simnet::Time since) const {
+const calls::Call* ClientRequests::unanswered(simnet::HostId client, Since since) const {
   struct Tries {
     const calls::Call* first = nullptr;
     const calls::Call* last = nullptr;
   };
   std::map<std::string, Tries> open;  // by operation
   for (const calls::Call& call : calls_) {
+    const simnet::Time from = call.request.writes.empty() ? since.reads : since.writes;
     if (call.caller != client || call.protocol != calls::Protocol::http ||
-        call.request_transfer.sent_us < traces::microseconds(since)) {
+        call.request_transfer.sent_us < traces::microseconds(from)) {
       continue;
     }
     if (call.answer || call.answer_transfer.sent_us != calls::kNever) {

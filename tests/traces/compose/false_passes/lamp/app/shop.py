@@ -3,6 +3,8 @@
 oversell: it ignores the stock.
 late_job: a job takes the stock a second time, two minutes after the order.
 bad_recovery: each start but the first destroys the database.
+no_second_start: each start but the first fails.
+kept_lock: after a refusal, no order gets a response.
 two_charges: each order is charged twice, with two descriptions.
 """
 
@@ -16,6 +18,7 @@ from pathlib import Path
 
 CASE = os.environ["CASE"]
 FILE = Path("/data/shop.db")
+REFUSED = threading.Event()
 
 
 def connect() -> sqlite3.Connection:
@@ -39,6 +42,8 @@ def ship_later() -> None:
 
 
 def sell(buyer: str) -> bool:
+    if CASE == "kept_lock" and REFUSED.is_set():
+        threading.Event().wait()
     database = connect()
     database.execute("BEGIN IMMEDIATE")
     has_order = (
@@ -56,6 +61,8 @@ def sell(buyer: str) -> bool:
     if sells and CASE == "two_charges":
         charge(buyer, "checkout")
         charge(buyer, "fulfil")
+    if not (has_order or sells):
+        REFUSED.set()
     return has_order or sells
 
 
@@ -73,6 +80,8 @@ class Shop(BaseHTTPRequestHandler):
 if CASE == "bad_recovery" and FILE.exists():
     with FILE.open("r+b") as file:
         file.write(b"recovering\n")
+if CASE == "no_second_start" and FILE.exists():
+    raise SystemExit("the table lamps already exists")
 connect().executescript(
     f"""
     BEGIN;
