@@ -341,7 +341,8 @@ void Scene::note_failure(Replica& replica, int code, bool restarts) {
   const std::string gaps = gaps_of(run_, replica);
   replica.failed_at = now;
   replica.failure = Failure{exit.what + gaps, exit.signature};
-  const bool is_awaited = order_.is_calm() && !replica.service.health;  // StartOrder::keeps_failing
+  // After the faults, StartOrder waits for the crash loop of a server without a healthcheck to end.
+  const bool is_awaited = order_.is_calm() && !replica.service.health;
   if (replica.service.role != Role::server || run_.is_finished() ||
       !(run_.is_before_faults() || is_awaited)) {
     return;

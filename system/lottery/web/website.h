@@ -153,7 +153,7 @@ class Website final : public Front {
   // Renders `view`, which gets what every page needs.
   rpc::HttpResponse page(const Visit& visit, rpc::Json view, int status = 200);
   rpc::HttpResponse problem(const Visit& visit, int status, std::string title);
-  // For a page whose content could not be read: 503, or the sign-in page if that is the reason.
+  // For a page whose content could not be read: 503, or a redirect if the user has signed out.
   rpc::HttpResponse busy(const Visit& visit);
   // `message`: what the next page says first.
   enum class News : std::uint8_t { bad, good };

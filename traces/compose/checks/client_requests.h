@@ -34,12 +34,13 @@ class ClientRequests {
   ~ClientRequests() = default;
 
   ClientExperience experience_of(simnet::HostId client, simnet::Time since) const;
-  // The first HTTP request whose server still works on it or on a later try, and has responded to
-  // no such request meanwhile. Null: there is none. What was sent before these times is left out.
+  // The times from which read requests and write requests count.
   struct Since {
     simnet::Time reads;
     simnet::Time writes;
   };
+  // The first HTTP request since then whose server still works on it or on a later try, and has
+  // responded to no such request meanwhile. Null: there is none.
   const calls::Call* unanswered(simnet::HostId client, Since since) const;
   // Whether its latest request is open at its own end only, as after a power loss of the server.
   bool waits_for_nobody(simnet::HostId client) const;
