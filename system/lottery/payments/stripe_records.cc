@@ -104,11 +104,9 @@ env::awaitable<std::optional<bool>> Stripe::call_the_roll(std::int64_t restore_u
                      "&metadata[lottery]=" + options_.lottery + "&metadata[restored]=" + time;
   std::string key = options_.lottery + "-restored-" + time;
   Said said = co_await post(path, form, key);
-  // The provider replays a 500 for as long as it knows the key, so the next try needs another one.
-  constexpr int kKeys = 5;
-  for (int number = 2; said.status == 500 && number <= kKeys; ++number) {
-    std::string next_key = key + "-" + std::to_string(number);
-    said = co_await post(path, form, std::move(next_key));
+  if (said.status == 500) {  // which the provider replays for as long as it knows the key
+    key += "-" + std::to_string(env_.random("stripe.key"));
+    said = co_await post(path, form, key);
   }
   path += "/" + text(said.body, "id");
   const env::Instant until = env_.now() + kRollCallLasts;
