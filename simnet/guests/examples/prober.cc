@@ -1,6 +1,7 @@
 // Looks at the real machine as closely as a guest can, and prints what it finds.
 //
 // usage: prober entropy
+//        prober clocks plain|cpuid  reads a clock in a loop, with or without CPUID in it
 //        prober escape FILE PORT   changes the file, and calls the port of this machine
 //        prober damage             overwrites what its stub shares with the simulator
 #include <arpa/inet.h>
@@ -15,6 +16,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
 #include <string>
 #include <string_view>
 
@@ -35,6 +37,20 @@ void tell_entropy() {
   const unsigned long long second = __builtin_ia32_rdtscp(&processor);
   std::printf("counter %llu %llu %u\n", first, second - first, processor);
 #endif
+}
+
+void tell_time_of_readings([[maybe_unused]] bool asks_processor) {
+  for (int reading = 0; reading < 2000; ++reading) {
+    static_cast<void>(std::chrono::steady_clock::now());
+#ifdef __x86_64__
+    if (asks_processor && reading % 20 == 0) {
+      unsigned leaf = 0;
+      asm volatile("cpuid" : "+a"(leaf) : : "ebx", "ecx", "edx");
+    }
+#endif
+  }
+  std::printf("%ld %ld\n", std::clock(),
+              std::chrono::steady_clock::now().time_since_epoch().count());
 }
 
 void escape(const char* path, const char* port) {
@@ -61,6 +77,8 @@ int main(int, char** arguments) {
   const std::string_view what = arguments[1];
   if (what == "entropy") {
     tell_entropy();
+  } else if (what == "clocks") {
+    tell_time_of_readings(std::string_view(arguments[2]) == "cpuid");
   } else if (what == "escape") {
     escape(arguments[2], arguments[3]);
   } else if (what == "damage") {

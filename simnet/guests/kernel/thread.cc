@@ -11,6 +11,11 @@
 #include "simnet/guests/program.h"
 
 namespace guests::kernel {
+namespace {
+
+constexpr int kMostFaults = 1'000'000;  // in a row; each gives the guest its patience anew
+
+}  // namespace
 
 Thread::Thread(Process& owner, int number, const Registers& first)
     : process(owner),
@@ -25,17 +30,30 @@ Thread::~Thread() { process.kernel.scheduler.remove(*this); }
 
 bool Thread::can_run() const { return !waits_ && process.can_run(); }
 
-void Thread::live() {
-  constexpr int kMostFaults = 1'000'000;  // in a row; each gives the guest its patience anew
-  for (int faults = 0;;) {
-    process.signals.deliver(*this);
+// CPUID faults only on some machines. So it does not end the turn, which goes on with the same
+// counters: otherwise a seed would run differently there.
+Trap Thread::take_turn(Counters& counters) {
+  for (int faults = 0; faults < kMostFaults; ++faults) {
     impose_bans(process.kernel.program->is_simulator_alone);
-    Counters& counters = process.kernel.scheduler.counters();
     const Trap trap = process.memory->stub().run(
         registers, counters, process.kernel.program->patience_s, spun_ > Duration());
     spun_ = trap.kind == Trap::same_spin ? spun_ : Duration();
-    process.kernel.scheduler.count_readings(process, counters.readings);
     note_granted_locks(process, trap.granted);
+    if (trap.kind != Trap::fault ||
+        instruction_of(trap.signal, *process.memory, registers) != Instruction::cpuid) {
+      return trap;
+    }
+    emulate(Instruction::cpuid, registers, 0);
+  }
+  return {Trap::impatience};
+}
+
+void Thread::live() {
+  for (int faults = 0;;) {
+    process.signals.deliver(*this);
+    Counters& counters = process.kernel.scheduler.counters();
+    const Trap trap = take_turn(counters);
+    process.kernel.scheduler.count_readings(process, counters.readings);
     if (trap.kind == Trap::call) {
       faults = 0;
       carry_out_call(trap.signal);
@@ -69,13 +87,11 @@ void Thread::wait_while_spinning() {
   wait(process.machine.after(length));
 }
 
-// Returns whether it counts as a call. CPUID does not, because it faults only on some machines.
+// Returns whether it counts as a call.
 bool Thread::handle_fault(const siginfo_t& fault) {
   const auto instruction = instruction_of(fault, *process.memory, registers);
   if (!instruction) {
     process.signals.act(*this, fault);
-  } else if (instruction == Instruction::cpuid) {
-    emulate(*instruction, registers, 0);
   } else {
     emulate(*instruction, registers,
             static_cast<std::uint64_t>(process.kernel.scheduler.time_stamp().count()));

@@ -74,6 +74,7 @@ class Thread {
 
  private:
   void live();
+  Trap take_turn(Counters& counters);
   void wait_while_spinning();
   void carry_out_call(const siginfo_t& trap);
   bool handle_fault(const siginfo_t& fault);

@@ -62,6 +62,13 @@ TEST(Isolation, CpuidDeniesRandomNumbers) {
   EXPECT_EQ(registers[REG_RIP], 2);
 }
 
+// Otherwise a seed would run differently on the processors that can make CPUID fault.
+TEST(Isolation, CpuidChangesNothingInARun) {
+  const std::string printed = Hosts({prober({"clocks", "plain"})}).printed;
+  EXPECT_NE(printed, "");
+  EXPECT_EQ(Hosts({prober({"clocks", "cpuid"})}).printed, printed);
+}
+
 TEST(Isolation, CodeOfUsersMayStartProgramsAndThreadsAndAskTheProcessor) {
   const auto ask_processor = [] { return __get_cpuid_max(0, nullptr) > 0 && __rdtsc() > 0; };
   guests::Program program = shell("echo 1; echo 2; echo 3");
