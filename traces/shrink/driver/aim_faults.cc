@@ -1,10 +1,13 @@
 #include "traces/shrink/driver/aim_faults.h"
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 #include "traces/explain/disturbed.h"
 #include "traces/explain/subject.h"
 #include "traces/runs/rerun.h"
+#include "traces/runs/system.h"
 #include "traces/search/stored/call_sites.h"
 #include "traces/shrink/causes.h"
 #include "traces/shrink/driver/experiments.h"
@@ -16,6 +19,8 @@ using run_diff::Disturbance;
 using search::at_call_of;
 using search::calls_at_site_of;
 using search::is_timed;
+
+bool strikes(const faults::Fault& fault) { return fault.kind != faults::Kind::setting; }
 
 class FaultAimer {
  public:
@@ -49,14 +54,27 @@ class FaultAimer {
       tried.push_back(std::move(longer));
     }
     for (const faults::Fault& fault : tried) {
-      traces::Trace recipe = trace_;
-      std::erase_if(recipe.plan.faults, is_timed);
-      if (system_.retries_traces) {
-        const std::int64_t needed_s =
-            (fault.for_ms / 1000) + recipe.scenario.value("duration_s", 0);
-        recipe.scenario["duration_s"] = std::min(needed_s, faults::kDay_ms / 1000);
+      if (std::optional<traces::Trace> run =
+              failing_run_with(in_place_of(is_timed, fault), fault)) {
+        return run;
       }
-      if (std::optional<traces::Trace> run = failing_run_with(std::move(recipe), fault)) {
+    }
+    return std::nullopt;
+  }
+
+  // Together, the faults may only have made a client late, for instance until its reservation had
+  // expired. One delay for as long as they lasted then does the same.
+  std::optional<traces::Trace> with_one_late_client(std::chrono::milliseconds longest_hold) {
+    constexpr std::size_t kTries = 3;
+    if (std::ranges::none_of(disturbed_, [](const Disturbance& it) { return it.delay_us > 0; })) {
+      return std::nullopt;  // the project may allow no delays
+    }
+    const story::Time_us delay_us = std::min(length_of_faults_us(), longest_hold.count() * 1000);
+    for (const std::size_t call :
+         first_writes_of_clients() | std::views::reverse | std::views::take(kTries)) {
+      const faults::Fault fault =
+          fault_like({.call = call, .kind = Disturbance::Kind::request_late, .delay_us = delay_us});
+      if (std::optional<traces::Trace> run = failing_run_with(in_place_of(strikes, fault), fault)) {
         return run;
       }
     }
@@ -82,6 +100,46 @@ class FaultAimer {
 
  private:
   using Faults = std::vector<faults::Fault>;
+
+  // The recipe without the faults that `fault` replaces, and with the time that it needs.
+  traces::Trace in_place_of(bool (*is_replaced)(const faults::Fault&),
+                            const faults::Fault& fault) const {
+    traces::Trace recipe = trace_;
+    std::erase_if(recipe.plan.faults, is_replaced);
+    if (system_.retries_traces) {
+      const std::int64_t needed_s = (fault.for_ms / 1000) + recipe.scenario.value("duration_s", 0);
+      recipe.scenario["duration_s"] = std::min(needed_s, faults::kDay_ms / 1000);
+    }
+    return recipe;
+  }
+
+  // From the start of the first to the end of the last.
+  story::Time_us length_of_faults_us() const {
+    story::Time_us from_us = trace_.verdict.at_us;
+    story::Time_us until_us = 0;
+    for (const story::Span& span : run_.story.spans) {
+      if (span.family == "fault") {
+        from_us = std::min(from_us, span.from_us);
+        until_us = std::max(until_us, span.until_us);
+      }
+    }
+    return std::max<story::Time_us>(until_us - from_us, run_diff::kLate_us);
+  }
+
+  // One call for each operation, in their order.
+  std::vector<std::size_t> first_writes_of_clients() const {
+    std::vector<std::size_t> firsts;
+    std::set<std::string> operations;
+    for (std::size_t i = 0; i < run_.calls.size(); ++i) {
+      const story::CallRow& call = run_.calls[i];
+      if (run_.story.hosts[call.caller].role == "user" &&
+          call.access == story::CallRow::Access::write && call.sent_us >= from_ms_ * 1000 &&
+          operations.insert(call.operation).second) {
+        firsts.push_back(i);
+      }
+    }
+    return firsts;
+  }
 
   // Writes about what the failure names come first. A lost answer is the one that misleads a
   // caller.
@@ -195,7 +253,10 @@ std::optional<traces::Trace> with_aimed_faults(const System& system, const trace
                                                Budget& budget) {
   // Where traces are not kept, one fault explains as well as another.
   const auto timed = std::ranges::count_if(trace.plan.faults, is_timed);
-  if ((!system.can_aim && !system.retries_traces) || timed < (system.retries_traces ? 1 : 2) ||
+  const bool has_timed = timed >= (system.retries_traces ? 1 : 2);
+  const bool has_several = system.retries_traces && system.can_aim &&
+                           std::ranges::count_if(trace.plan.faults, strikes) > 1;
+  if ((!system.can_aim && !system.retries_traces) || (!has_timed && !has_several) ||
       budget.is_over()) {
     return std::nullopt;
   }
@@ -205,7 +266,10 @@ std::optional<traces::Trace> with_aimed_faults(const System& system, const trace
     return std::nullopt;
   }
   FaultAimer aimer(system, *failing, budget);
-  std::optional<traces::Trace> aimed = aimer.with_one_fault();
+  std::optional<traces::Trace> aimed = has_timed ? aimer.with_one_fault() : std::nullopt;
+  if (!aimed && has_several) {
+    aimed = aimer.with_one_late_client(runs::as_own(system)->aiming->scenes.front().longest_hold);
+  }
   return aimed || !system.retries_traces ? aimed : aimer.with_each_replaced();
 }
 

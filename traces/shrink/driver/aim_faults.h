@@ -8,9 +8,9 @@
 namespace commands {
 
 // First it tries, in place of all faults, to lose or hold one of the calls that they have
-// disturbed. If that is not enough, and System::retries_traces is set, it replaces the faults one
-// by one. Each change is kept only if a run has the same failure. Null: none was. REQUIRES: the
-// trace fails as it says.
+// disturbed. If that is not enough, and System::retries_traces is set, it tries to delay one write
+// of a client, and then replaces the faults one by one. Each change is kept only if a run has the
+// same failure. Null: none was. REQUIRES: the trace fails as it says.
 std::optional<traces::Trace> with_aimed_faults(const System& system, const traces::Trace& trace,
                                                Budget& budget);
 
