@@ -16,14 +16,18 @@ CrashLoop::CrashLoop(simnet::Duration grace)
     : longest_(std::max<simnet::Duration>(1min, grace / 5)) {}
 
 void CrashLoop::add(const Failure& failure) {
-  if (failures_ == 0 || failure.signature != first_.signature ||
-      failure.ended - failure.started >= kSuccessfulStart) {
+  was_latest_start_successful_ = failure.ended - failure.started >= kSuccessfulStart;
+  if (failures_ == 0 || failure.signature != first_.signature || was_latest_start_successful_) {
     first_ = failure;
     failures_ = self_contained_ = 0;
   }
   latest_ = failure.ended;
   ++failures_;
   self_contained_ = failure.is_self_contained ? self_contained_ + 1 : 0;
+}
+
+bool CrashLoop::goes_on(simnet::Duration uptime) const {
+  return failures_ > 0 && !was_latest_start_successful_ && uptime < kSuccessfulStart;
 }
 
 bool CrashLoop::is_endless() const {

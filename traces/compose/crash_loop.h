@@ -23,6 +23,9 @@ class CrashLoop {
 
   void add(const Failure& failure);
   void clear() { failures_ = self_contained_ = 0; }
+  // Whether the latest failure came right after a start, and the server has not outlasted that
+  // since. `uptime`: of its present start; zero while it is down.
+  bool goes_on(simnet::Duration uptime) const;
   bool is_endless() const;
   unsigned failures() const { return failures_; }  // equal ones in a row
   // Docker's, which doubles from 100 ms with each failure; but at least a second.
@@ -32,6 +35,7 @@ class CrashLoop {
   simnet::Duration longest_;
   Failure first_;
   simnet::Time latest_;
+  bool was_latest_start_successful_ = false;
   unsigned failures_ = 0;
   unsigned self_contained_ = 0;  // the latest of them, in a row
 };

@@ -97,9 +97,10 @@ void StartOrder::calm_begins() {
 }
 
 bool StartOrder::keeps_failing(const Replica& replica) const {
+  const simnet::Duration uptime =
+      replica.host->up() ? run_.world().now() - replica.started : simnet::Duration();
   return replica.service.role == Role::server && !replica.service.health && !replica.code &&
-         replica.crash_loop.failures() > 0 &&
-         (!replica.host->up() || run_.world().now() - replica.started < kSettling);
+         replica.crash_loop.goes_on(uptime);
 }
 
 // Waits until all servers run and are healthy.

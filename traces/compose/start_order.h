@@ -41,8 +41,8 @@ class StartOrder {
   // The first such reason of this dependent.
   std::string obstacle(const Replica& dependent);
   bool have_ended(Role role) const;
-  // For a server without a healthcheck: it has failed while no fault was active, and has not yet
-  // stayed up again. The final services wait for it.
+  // For a server without a healthcheck: it is in a crash loop, although no fault is active.
+  // The final services wait for it.
   bool keeps_failing(const Replica& replica) const;
   bool is_calm() const { return is_calm_; }
   // After the faults and the clients, all servers have been healthy.

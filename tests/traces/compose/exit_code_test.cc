@@ -71,6 +71,17 @@ TEST_F(Lamp, AServerThatFailsAtEachStartAfterTheFaultsIsAFailure) {
   expect(words, 1, {"every server recovers", "already exists", "at each start after the faults"});
 }
 
+TEST_F(Lamp, JobsThatEndWithAnErrorAfterASuccessfulStartAreNoCrashLoop) {
+  const std::string file = overlay(R"(
+x-drawproof: {linger: 0s}
+services:
+  early: {command: timeout 10 sleep 60, restart: always}
+  late: {command: [sh, -c, "test -e /once || { touch /once; sync; sleep 5; }; timeout 10 sleep 60"], restart: always}
+  buyer: {command: [sh, -c, "sleep 40; curl -s -X POST shop:8000/orders/$$HOSTNAME"]}
+)");
+  expect({"test", "compose.yaml", "-f", file, "--seeds", "1..1", "--no-faults"}, 0, {"PASS"});
+}
+
 TEST_F(Lamp, AWriteThatHangsWithoutAnyFaultIsAFailure) {
   edit("plain-curl.yaml", "sleep 2;",
        "sleep 2; for i in a b c; do curl -m 5 -X POST shop:8000/orders/$$i; done; exit 0;");
