@@ -23,8 +23,8 @@ class CrashLoop {
 
   void add(const Failure& failure);
   void clear() { failures_ = self_contained_ = 0; }
-  // Whether the latest failure came right after a start, and the server has not outlasted that
-  // since. `uptime`: of its present start; zero while it is down.
+  // Whether the latest start has failed within 10 s, and the server has not run for 10 s since.
+  // `uptime`: of its present start; zero while it is down.
   bool goes_on(simnet::Duration uptime) const;
   bool is_endless() const;
   unsigned failures() const { return failures_; }  // equal ones in a row
