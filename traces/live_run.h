@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <set>
 #include <string>
@@ -37,5 +38,17 @@ struct LiveRun {
 
 // Called before each event with its time, and with Time::max() after the last one.
 using Between = std::function<void(const LiveRun&, simnet::Time next)>;
+
+struct RunHow {
+  // End the run as soon as a safety property is violated. The rest of the run cannot change which
+  // property was violated first.
+  bool stop_when_unsafe = false;
+  bool heeds_interrupts = true;  // Ctrl-C ends the run early
+  // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
+  std::int64_t turn_at_s = 0;
+  std::uint64_t future = 0;  // 0: it does not
+  Between between = {};
+  bool from_second_0 = false;  // although there is a snapshot of the system's start-up
+};
 
 }  // namespace traces

@@ -16,6 +16,9 @@ std::string element(const std::string& where, const char* list, std::size_t inde
 }
 
 void check_format(Fields& fields) {
+  if (fields.text("format") == kPathFormat) {
+    fields.fail("format", "a trace, but this is a path of `prove`, which `replay` explains");
+  }
   if (fields.text("format") != kFormat) {
     fields.fail("format", "\"" + std::string(kFormat) + "\"");
   }
@@ -186,7 +189,7 @@ bool read_recipe(Fields& fields, Trace& trace, const ScenarioReader& scenario) {
     const Names names = scenario(trace.scenario, fields.path("scenario"));
     trace.seed = fields.natural("seed");
     trace.plan = faults::plan_from_json(fields.object("plan"), fields.path("plan"), names.plan);
-    if (fields.has("workload")) {
+    if (fields.has("workload") || names.needs_workload) {
       trace.workload = fields.object("workload");
       names.workload(trace.workload, fields.path("workload"));
     }

@@ -9,6 +9,9 @@
 
 namespace traces {
 
+// The member `format` of a counterexample that a model checker has written.
+inline constexpr const char* kPathFormat = "drawproof-path";
+
 // Checks an object, which messages call `where`. Errors: faults::InputError.
 using Check = std::function<void(const Json& object, const std::string& where)>;
 
@@ -18,6 +21,8 @@ struct Names {
   Check workload;
   // False: properties are called S1, S2, ... for safety and L1, L2, ... for liveness.
   bool free_properties = false;
+  bool needs_workload = false;      // false: without one, the seed draws it
+  std::int64_t faults_from_ms = 0;  // the end of a start-up that has no faults
 };
 
 // Checks the object of a scenario and returns its names. This is a callback because the library

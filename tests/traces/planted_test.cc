@@ -100,7 +100,7 @@ TEST(TraceOfAPlantedBug, ReplayAndExplainNameTheDemo) {
       << replayed.out;
   for (const char* budget : {"0", "5s"}) {
     const Ended explained = run_drawproof(
-        {"explain", kTraceOfM25, "--budget", budget, "--out", folder.file("small.json")});
+        {"explain", kTraceOfM25, "--budget", budget, "--output", folder.file("small.json")});
     EXPECT_NE(explained.code, 0);
     EXPECT_TRUE(mentions(explained.err, "`tests/demo M25`")) << explained.err;
   }

@@ -4,20 +4,19 @@
 #include "faults/nemesis.h"
 #include "properties/universe/universe.h"
 #include "tests/traces/sample.h"
-#include "traces/lottery/commands.h"
+#include "traces/lottery/lottery_system.h"
 #include "traces/shrink/driver/experiments.h"
 
 namespace traces_test {
 namespace {
 
-traces::Trace recipe_of_seed(const commands::System& system, const char* scenario,
-                             std::uint64_t seed) {
-  return system.parse(system.trace_of_dead(scenario, seed, "not run yet"));
+traces::Trace recipe_of_seed(const runs::System& system, const char* scenario, std::uint64_t seed) {
+  return runs::drawn_apart(*system.select({.scenarios = {scenario}}), {.seed = seed});
 }
 
 TEST(Resumed, RunsHaveTheDigestsOfRunsFromTheStart) {
   const auto system = cli::lottery_system("drawproof");
-  ASSERT_TRUE(system->may_fork);
+  ASSERT_TRUE(system->about.forking != runs::Forking::nothing);
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
     const traces::Trace trace = recipe_of_seed(*system, "quick", seed);
     commands::Budget budget(commands::search_of("faults", ""), trace);
@@ -30,7 +29,7 @@ TEST(Resumed, RunsHaveTheDigestsOfRunsFromTheStart) {
           faults.push_back(fault);
         }
       }
-      const auto fresh = run_again(*system, commands::with_only(trace, faults));
+      const auto fresh = commands::run_again(*system, commands::with_only(trace, faults));
       ASSERT_TRUE(fresh);
       EXPECT_EQ(experiments(faults), fresh->verdict) << seed << " " << first;
     }
@@ -40,7 +39,7 @@ TEST(Resumed, RunsHaveTheDigestsOfRunsFromTheStart) {
 TEST(Resumed, ARunThatDiesIsReportedAndTheNextOneStarts) {
   const auto system = cli::lottery_system("drawproof");
   const traces::Trace trace = recipe_of_seed(*system, "quick", 1);
-  traces::Replays replays({.run = std::bind_front(&commands::System::run_of, system.get(), trace),
+  traces::Replays replays({.run = std::bind_front(runs::run_of, std::cref(*system), trace),
                            .forks = true,
                            .answer = [](const traces::LiveRun& run, const Json& question) {
                              if (question == "die") {

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "tests/traces/program.h"
-#include "traces/lottery/commands.h"
+#include "traces/lottery/lottery_system.h"
 #include "traces/runs/queue.h"
 #include "traces/terminal/machine.h"
 
@@ -14,8 +14,9 @@ namespace cli_test {
 namespace {
 
 fuzz::Result result_in_worker(const char* scenario, const fuzz::Task& task) {
-  const auto lottery = cli::lottery_system(drawproof());
-  runs::Queue queue(lottery->subject({scenario}), {.jobs = 1, .hang_after_us = 600'000'000});
+  const auto lottery = cli::lottery_system(drawproof())->select({.scenarios = {scenario}});
+  runs::Queue queue(
+      *lottery, {.jobs = 1, .hang_after_us = 600'000'000, .repeats = {.restart_program = true}});
   std::optional<runs::Recipe> next = task;
   fuzz::Result result;
   queue.run([&] { return std::exchange(next, std::nullopt); },

@@ -128,7 +128,7 @@ TEST(ShrinkCommand, BadInputIsTwoAndOneLine) {
   for (const char* budget : {"x", "0", "-1s", "9999h", "1e3", "nan", "86401", "60 s"}) {
     refused({file, std::string("--budget=") + budget}, "--budget: expected ");
   }
-  refused({file, "-o", file}, "--out: " + file + " exists; --force replaces it");
+  refused({file, "-o", file}, "--output: " + file + " exists; --force replaces it");
   refused({file, "-o", folder.path() + "/no/o.json"}, "there is no folder");
 }
 

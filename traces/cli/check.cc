@@ -1,6 +1,7 @@
 // `drawproof check` checks whether a history, of any system, is linearizable.
 #include "traces/cli/check.h"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 

@@ -1,5 +1,6 @@
 #include "traces/cli/choice.h"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -9,6 +10,7 @@
 #include "traces/compose/project/loader.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/text.h"
+#include "traces/trial/engine/printing.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -193,13 +195,15 @@ commands::Chosen Choice::choose(const commands::Clues& clues) const {
   }
   try {
     const std::shared_ptr<compose::ComposeSystem> system = compose_system(clues, call);
-    system->version_in_reports = std::string(version()) + " (" + commit() + ")";
+    system->about.tool_version = std::string(version()) + " (" + commit() + ")";
     // With a commit, a campaign in CI would choose another seed base than in earlier releases.
     if (clues.need == commands::Need::words_only) {
-      system->version = version();
-      system->commit = commit();
+      system->about.version = version();
+      system->about.commit = commit();
     }
-    return commands::chosen_of(system);
+    return {.system = system,
+            .show = trial::show_run,
+            .plan_proofs = commands::plan_of_requests_and_faults};
   } catch (const faults::Json::exception&) {
     if (!origin) {
       throw;

@@ -3,6 +3,8 @@
 #include "traces/compose/project/printed_model.h"
 #include "traces/text.h"
 
+#include <CLI/CLI.hpp>
+
 namespace cli {
 
 void add_config(CLI::App& program, Choice& choice, Action& action) {

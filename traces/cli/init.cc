@@ -1,6 +1,7 @@
 // `drawproof init`: says what a Compose project lacks for a test, and writes the file with the
 // rest.
 #include <unistd.h>
+#include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,7 @@
 // `drawproof manual FORMAT` prints the man page, a shell's completions, or a generated page of
 // docs/. Those about commands are made from the same definitions as --help, so they have
 // every command and option.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
 #include <span>

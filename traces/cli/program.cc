@@ -1,5 +1,6 @@
 #include "traces/cli/program.h"
 
+#include <CLI/CLI.hpp>
 #include <span>
 
 #include "simnet/keep_memory.h"
@@ -99,7 +100,7 @@ class CommandLine {
         "concurrent requests, and once for each single fault that its services take.";
     CLI::App& prove = commands::prove_command(
         program_, choose_,
-        lottery_ == nullptr ? of_compose : lottery_->prover->about() + "\n" + of_compose, action_);
+        lottery_ == nullptr ? of_compose : lottery_->about_proofs + "\n" + of_compose, action_);
     choice_.offer_file(prove);
     for (const auto& [name, note] :
          {std::pair("--faults",
@@ -114,7 +115,7 @@ class CommandLine {
     }
     if (lottery_ != nullptr) {
       const std::size_t common = prove.get_options().size();
-      lottery_->prover->add_options(prove);
+      lottery_->add_prove_options(prove);
       const std::vector<CLI::Option*> all = prove.get_options([](CLI::Option*) { return true; });
       for (CLI::Option* const option : std::span(all).subspan(common)) {
         choice_.only_for_lottery(option);
@@ -136,7 +137,8 @@ class CommandLine {
   }
 
   void add_trace_commands() {
-    CLI::App& replay = commands::replay_command(program_, choose_, shown_, action_);
+    CLI::App& replay = commands::replay_command(program_, choose_, shown_, action_,
+ lottery_ == nullptr ? nullptr : lottery_->replay_path);
     commands::add_call_filters(replay, shown_);
     choice_.offer_moved_file(replay);
     choice_.only_for_compose(commands::add_live(replay, shown_));

@@ -2,6 +2,8 @@
 #include "traces/cli/command.h"
 #include "traces/commands/run/run.h"
 
+#include <CLI/CLI.hpp>
+
 namespace cli {
 
 constexpr std::uint64_t kUsualAimedRuns = 200;

@@ -1,4 +1,5 @@
 // `campaign` shows the database of campaigns, or merges several of them.
+#include <CLI/CLI.hpp>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -26,7 +27,7 @@ int show(const Choose& choose, const CampaignOptions& options) {
   fuzz::Overview overview = fuzz::overview(file.database());
   overview.code = code_of(overview.findings);
   std::map<std::string, Chosen> by_scenario;
-  const auto system_of = [&](const fuzz::FindingView& finding) -> const System& {
+  const auto system_of = [&](const fuzz::FindingView& finding) -> const runs::System& {
     clues.scenario = finding.smallest.scenario;
     Chosen& chosen = by_scenario[clues.scenario];
     if (!chosen.system) {

@@ -1,5 +1,6 @@
 // `report` writes what a campaign has found as one HTML page: for each finding why it
 // fails, and whether it still does with this program.
+#include <CLI/CLI.hpp>
 #include <ctime>
 #include <filesystem>
 #include <memory>
@@ -9,6 +10,7 @@
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/coverage_chart.h"
 #include "traces/commands/review.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/campaign_file.h"
@@ -141,7 +143,7 @@ std::string statuses_of(const fuzz::Overview& overview) {
   return element("p", tally_of(overview)) + element("div class=wide", element("table", rows));
 }
 
-std::string article_of(const System& system, const FindingView& finding,
+std::string article_of(const runs::System& system, const FindingView& finding,
                        const Explanations& explanations) {
   const std::string& trace = best_trace(finding);
   const bool kept = !trace.empty() && std::filesystem::exists(trace);
@@ -167,7 +169,7 @@ std::string article_of(const System& system, const FindingView& finding,
   text += element("p", element("code", html_text(reproduce(system, finding))));
   if (kept) {
     text +=
-        element("p", element("code", html_text(system.name + " view " + commands::quoted(trace))));
+        element("p", element("code", html_text(system.about.name + " view " + commands::quoted(trace))));
   }
   const std::string status = element("strong", title_of(finding.status));
   return element(fixed ? "article class=fixed" : "article",
@@ -219,10 +221,10 @@ std::string campaigns_of(const fuzz::Overview& overview) {
   return element("div class=wide", element("table", rows));
 }
 
-std::string coverage_of(const System& system, const fuzz::Overview& overview) {
+std::string coverage_of(const runs::System& system, const fuzz::Overview& overview) {
   const std::vector<std::string> known =
       overview.quotas ? std::vector(overview.quotas->begin(), overview.quotas->end())
-                      : system.probes();
+                      : system.about.probes;
   std::string missed;
   std::size_t count = 0;
   for (const std::string& name : known) {
@@ -279,13 +281,13 @@ std::string aimed_search_of(const aim::Coverage& coverage) {
          (items.empty() ? "" : element("details", element("summary", title) + element("ul", items)));
 }
 
-std::string page_of(const System& system, const fuzz::Overview& overview,
+std::string page_of(const runs::System& system, const fuzz::Overview& overview,
                     const Explanations& explanations) {
   const std::vector<const FindingView*> all = by_status(overview);
   const std::string title = fmt::format("{} finding{} in {} runs", all.size(),
                                         all.size() == 1 ? "" : "s", sum_of(overview).runs);
   std::string body = element("h1", title);
-  body += element("p class=soft", html_text("Run again by " + system.title()));
+  body += element("p class=soft", html_text("Run again by " + title_of(system.about)));
   body += verdict_of(conclusion_of(overview)) + statuses_of(overview);
   for (const FindingView* finding : all) {
     body += article_of(system, *finding, explanations);
@@ -313,7 +315,7 @@ struct PageOptions {
   std::string summary;
 };
 
-int write_page(const System& system, const PageOptions& options) {
+int write_page(const runs::System& system, const PageOptions& options) {
   check_distinct(
       {{"the database", options.db}, {"--output", options.out}, {"--summary", options.summary}});
   traces::check_can_save(options.out, options.force, "--output");

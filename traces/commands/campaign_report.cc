@@ -3,9 +3,11 @@
 #include <filesystem>
 
 #include "traces/commands/fuzz_options.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/kinship.h"
+#include "traces/terminal/this_program.h"
 #include "traces/text.h"
 
 namespace commands {
@@ -54,7 +56,7 @@ Json json_of(const fuzz::ScenarioTotals& totals) {
           {"seeds", totals.seeds()},   {"aimed_runs", totals.aimed_runs}};
 }
 
-Json json_of(const System& system, const FindingView& finding) {
+Json json_of(const runs::System& system, const FindingView& finding) {
   Json json;
   json["rule"] = rule_of(finding);
   json["kind"] = to_string(finding.cause.kind);
@@ -109,12 +111,52 @@ void print_quotas(const std::set<std::string>& quotas, const fuzz::Counts& reach
   }
 }
 
+std::string tool_version_of(const runs::Description& system) {
+  if (!system.tool_version.empty()) {
+    return system.tool_version;
+  }
+  const std::string commit = terminal::commit_in_ci();
+  return commit.empty() ? traces::hex(terminal::hash_of_this_program()) : commit;
+}
+
+// Those of the system's catalogue, and others that were checked or violated.
+std::vector<fuzz::Rule> rules_of(const runs::Description& system, const fuzz::Overview& overview) {
+  std::vector<fuzz::Rule> rules;
+  for (const runs::Property& property : system.properties) {
+    rules.push_back({property.id, property.statement});
+  }
+  const auto add = [&](const auto& properties) {
+    for (const std::string& id : properties) {
+      if (std::ranges::count(rules, id, &fuzz::Rule::id) == 0) {
+        rules.push_back({id, system.purpose});
+      }
+    }
+  };
+  add(overview.evidence.properties);
+  for (const FindingView& finding : overview.findings) {
+    add(properties_of(finding));
+  }
+  return rules;
+}
+
+runs::SourcePlace place_in_project(const runs::System& system, const FindingView& finding) {
+  fuzz::Failure failure;
+  failure.cause = finding.cause;
+  failure.message = finding.message;
+  try {
+    const traces::Trace trace = system.read(best_trace(finding));
+    return system.about.project->place_of(failure, &trace);
+  } catch (const faults::InputError&) {
+    return system.about.project->place_of(failure, nullptr);
+  }
+}
+
 }  // namespace
 
-std::string name_of(const System& system, const FindingView& finding) {
+std::string name_of(const runs::System& system, const FindingView& finding) {
   const std::string& scenario = finding.smallest.scenario;
   return (finding.cause.property.empty() ? rule_of(finding)
-                                         : system.label_of(finding.cause.property)) +
+                                         : label_of(system.about, finding.cause.property)) +
          " in " +
          (scenario.ends_with(".json") ? std::filesystem::path(scenario).stem().string() : scenario);
 }
@@ -144,28 +186,39 @@ std::string kinds_of_runs(std::uint64_t seeds, std::uint64_t aimed_runs) {
   return aimed_runs == 0 ? "" : fmt::format("; {} seeds and {} aimed runs", seeds, aimed_runs);
 }
 
-std::string reproduce(const System& system, const FindingView& finding) {
+std::string reproduce(const runs::System& system, const FindingView& finding) {
   if (finding.is_branch && finding.trace.empty()) {
     return fmt::format("# no command: this branch of seed {} has left no trace",
                        finding.smallest.seed);
   }
   if (finding.earlier || finding.is_branch) {
-    return quoted(system.program) + " replay " + quoted(finding.trace);
+    return quoted(system.about.program) + " replay " + quoted(finding.trace);
   }
-  return system.reproduce(finding.smallest, finding.cause.kind);
+  return command_for_seed(system.about, finding.smallest.scenario, finding.smallest.seed,
+                          finding.cause.kind);
 }
 
-fuzz::ReportContext report_context(const System& system, const fuzz::Overview& overview) {
-  fuzz::ReportContext context = system.context(overview);
+fuzz::ReportContext report_context(const runs::System& system, const fuzz::Overview& overview) {
+  const runs::Description& about = system.about;
+  fuzz::ReportContext context{.program_version = tool_version_of(about),
+                              .properties = rules_of(about, overview),
+                              .reproduce = {},
+                              .folder = about.scenario_directory,
+                              .source = about.source.file,
+                              .line = about.source.line,
+                              .has_case_per_finding = about.project.has_value()};
+  if (about.project && about.project->place_of) {
+    context.place_of = std::bind_front(place_in_project, std::cref(system));
+  }
   context.reproduce = [&system](const FindingView& finding) { return reproduce(system, finding); };
   return context;
 }
 
-void print_findings(std::FILE* out, const System& system,
+void print_findings(std::FILE* out, const runs::System& system,
                     const std::vector<FindingView>& findings) {
   for (const FindingView& finding : findings) {
     const std::string& kind = std::string(to_string(finding.cause.kind));
-    traces::say(out, "  {:4} {:17} in {} runs ({})\n", system.label_of(finding.cause.property),
+    traces::say(out, "  {:4} {:17} in {} runs ({})\n", label_of(system.about, finding.cause.property),
                 kind, finding.count, seeds_text(finding));
     traces::say(out, "       {}\n", one_line(finding.message, 300));
     traces::say(out, "       {}\n", reproduce(system, finding));
@@ -193,11 +246,11 @@ void print_statuses(std::FILE* out, const fuzz::Overview& overview) {
   }
 }
 
-void print_overview(const System& system, const fuzz::Overview& overview) {
-  print_overview(system, overview, [&](const FindingView&) -> const System& { return system; });
+void print_overview(const runs::System& system, const fuzz::Overview& overview) {
+  print_overview(system, overview, [&](const FindingView&) -> const runs::System& { return system; });
 }
 
-void print_overview(const System& system, const fuzz::Overview& overview,
+void print_overview(const runs::System& system, const fuzz::Overview& overview,
                     const SystemOfFinding& system_of) {
   double wall_s = 0;
   for (const fuzz::CampaignRow& campaign : overview.campaigns) {
@@ -227,7 +280,8 @@ void print_overview(const System& system, const fuzz::Overview& overview,
   if (overview.quotas) {
     print_quotas(*overview.quotas, overview.probes);
   } else {
-    system.print_probes(overview.probes);
+    traces::say("{}{}", row_of_probes(system.about.probes, overview.probes),
+                row_of_unreached(system.about.probes, overview.probes));
   }
   traces::say("{}Findings       {}\n", rows_of(overview.evidence), overview.findings.size());
   for (const FindingView& finding : overview.findings) {
@@ -236,18 +290,18 @@ void print_overview(const System& system, const fuzz::Overview& overview,
   traces::say("{}", rows_of(conclusion_of(overview)));
 }
 
-Json overview_json(const System& system, const fuzz::Overview& overview) {
+Json overview_json(const runs::System& system, const fuzz::Overview& overview) {
   return overview_json(system, overview,
-                       [&](const FindingView&) -> const System& { return system; });
+                       [&](const FindingView&) -> const runs::System& { return system; });
 }
 
-Json overview_json(const System& system, const fuzz::Overview& overview,
+Json overview_json(const runs::System& system, const fuzz::Overview& overview,
                    const SystemOfFinding& system_of) {
   const fuzz::ScenarioTotals sum = sum_of(overview);
   Json json;
   json["version"] = 1;
-  json["program"] = system.version;
-  json["commit"] = system.commit;
+  json["program"] = system.about.version;
+  json["commit"] = system.about.commit;
   json["campaigns"] = json_list(overview.campaigns, [](const auto& row) { return json_of(row); });
   json["total"] = json_of(sum);
   json["scenarios"] = Json::object();

@@ -1,10 +1,9 @@
 // From the words of a command line to an exit code.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <sstream>
 
 #include "faults/nearest.h"
-#include "traces/commands/prove/system_prover.h"
-#include "traces/commands/run/system_runner.h"
 #include "traces/commands/systems.h"
 #include "traces/runs/processes/hang_limit.h"
 #include "traces/terminal/interrupt.h"
@@ -85,22 +84,6 @@ std::string mistyped(const CLI::App& program, int argc, char** argv) {
 
 }  // namespace
 
-Chosen chosen_of(const std::shared_ptr<const runs::System>& system) {
-  const auto replay = [system](const traces::Trace& trace, const std::string& file,
-                               const Shown& shown) {
-    try {
-      return system->show({.trace = &trace, .file = file, .shown = shown});
-    } catch (const faults::InputError& error) {
-      throw faults::InputError(file + ": " + error.what());
-    }
-  };
-  return {.system = system,
-          .file = system->file,
-          .replay = replay,
-          .prover = prover_of(system),
-          .runner = [system](const RunOptions& options) { return runner_of(*system, options); }};
-}
-
 void when_chosen(CLI::App& command, Action& action, Action work) {
   command.callback([&action, work = std::move(work)] {
     action = [&work] {
@@ -119,14 +102,6 @@ void when_chosen(CLI::App& command, Action& action, std::function<Chosen()> choo
       return work(chosen);
     };
   });
-}
-
-int not_retold(const System& system, const std::string& file) {
-  if (terminal::interrupted()) {
-    return kInterrupted;
-  }
-  traces::say(stderr, "{}: {}: the run died\n", system.name, file);
-  return kAborted;
 }
 
 int parse_and_run(CLI::App& program, const std::string& name, const Action& action, int argc,

@@ -1,8 +1,12 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
 #include "traces/commands/systems.h"
+#include "traces/runs/divergence.h"
 #include "traces/runs/rerun.h"
+#include "traces/terminal/difference.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
+
+#include <CLI/CLI.hpp>
 
 namespace commands {
 namespace {
@@ -13,7 +17,7 @@ struct DiffOptions {
   bool no_run = false;
 };
 
-int run_diff(const System& system, const DiffOptions& options) {
+int run_diff(const runs::System& system, const DiffOptions& options) {
   const traces::Trace a = system.read(options.first);
   const traces::Trace b = system.read(options.second);
   const terminal::Difference found = terminal::difference({options.first, a}, {options.second, b});
@@ -24,8 +28,8 @@ int run_diff(const System& system, const DiffOptions& options) {
   }
   const std::optional<Rerun> new_a = rerun(system, a);
   const std::optional<Rerun> new_b = rerun(system, b);
-  const auto parted = system.parting({options.first, a}, {options.second, b});
-  if (!parted || terminal::interrupted()) {
+  const std::string parted = runs::first_divergence(system, a, b);
+  if (terminal::interrupted()) {
     return kInterrupted;
   }
   const auto shown = [](const std::optional<Rerun>& run, traces::Trace trace) {
@@ -43,11 +47,11 @@ int run_diff(const System& system, const DiffOptions& options) {
                                                          to_string(file.verdict.outcome))));
     }
   }
-  const bool differ = new_a && new_b && !parted->empty();
+  const bool differ = new_a && new_b && !parted.empty();
   traces::say(
       "{}{}{}", found.of_recipes,
       differ ? first_difference(new_a->story, "A", new_b->story, "B") : "",
-      terminal::row("Run again", parted->empty() ? "both are the same, event by event" : *parted));
+      terminal::row("Run again", parted.empty() ? "both are the same, event by event" : parted));
   return found.two_runs ? kNonDeterminism : kHolds;
 }
 

@@ -1,9 +1,11 @@
 #include "traces/commands/explain.h"
 
+#include <CLI/CLI.hpp>
 #include <filesystem>
 
 #include "traces/commands/explanation.h"
 #include "traces/commands/own_files.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
@@ -47,11 +49,11 @@ bool has_certain_race(const Explanation& explanation) {
 }
 
 // What is known about the faults, and the command that goes further.
-std::string closing(const System& system, const ExplainOptions& options,
+std::string closing(const runs::System& system, const ExplainOptions& options,
                     const Explanation& explanation, bool was_searched) {
   const std::size_t count = explanation.faults;
   const auto command = [&](const char* name) {
-    return fmt::format("{} {} {}", quoted(system.program), name, quoted(options.file));
+    return fmt::format("{} {} {}", quoted(system.about.program), name, quoted(options.file));
   };
   if (explanation.causes || count == 0) {
     const bool has_race = has_certain_race(explanation);
@@ -81,8 +83,8 @@ std::string closing(const System& system, const ExplainOptions& options,
 }
 
 // `small`: what shrinking has made of the trace, if anything. Empty: the run holds. Null: see
-// System::retold().
-std::optional<std::string> why(const System& system, const traces::Trace& trace,
+// retold().
+std::optional<std::string> why(const runs::System& system, const traces::Trace& trace,
                                const ExplainOptions& options, const std::optional<Small>& small) {
   const bool colour = terminal::wants_colour(options.color);
   if (const std::string& message = trace.verdict.message;
@@ -97,7 +99,8 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
   const auto without = small                  ? small->without
                        : options.tries_faults ? check_causes(system, trace)
                                               : std::nullopt;
-  const bool has_futures = !options.brief && !(system.has_slow_runs && options.budget == "faults");
+  const bool has_futures =
+      !options.brief && !(system.about.has_slow_runs() && options.budget == "faults");
   const std::vector<Moment> moments =
       futures_of(system, trace, kMoments,
                  search_of(has_futures ? options.budget : "0", "--budget", options.jobs));
@@ -144,17 +147,14 @@ std::optional<std::string> why(const System& system, const traces::Trace& trace,
     const std::string store = explanation.causes && !options.file.empty()
                                   ? search::command_to_store(system, trace, options.file)
                                   : "";
-    const std::string opening = !small || has_race                      ? ""
-                                : system.conventions().opens_with_sizes ? small->sizes + "\n"
-                                : options.brief                         ? kSmallest
-                                                                        : "";
+    const std::string opening = !small || has_race ? "" : small->summary + "\n";
     return opening + to_text(explanation, terminal::paper_width(), colour) +
            closing(system, options, explanation, small.has_value()) +
-           (store.empty() ? "" : "Keep it        " + store + "\n") + system.advice_for(trace);
+           (store.empty() ? "" : "Keep it        " + store + "\n") + retold.advice;
   };
   return compares ? retold_with_histories(system, trace, options.file, passing, write)
-                  : system.retold(trace, options.file,
-                                  [&](Retold& retold) { return write(retold, std::nullopt); });
+                  : retold(system, trace, options.file,
+                           [&](Retold& run) { return write(run, std::nullopt); });
 }
 
 std::string excuse(const std::string& reason, bool json) {
@@ -162,7 +162,7 @@ std::string excuse(const std::string& reason, bool json) {
 }
 
 // An explanation is an extra, which must not end the command, even if its own run dies or hangs.
-std::string as_an_extra(const System& system, const std::string& file, bool json,
+std::string as_an_extra(const runs::System& system, const std::string& file, bool json,
                         const std::function<std::optional<std::string>()>& work) {
   // Its process may itself start the system up, make a run, and compare that with another one.
   constexpr unsigned kOwnRuns = 4;
@@ -179,22 +179,22 @@ std::string as_an_extra(const System& system, const std::string& file, bool json
   }
   return excuse((terminal::terminated() ? "SIGTERM has ended it. To go on: "
                                         : "Its runs die or take too long. Without a limit: ") +
-                    quoted(system.program) + " explain " + quoted(file),
+                    quoted(system.about.program) + " explain " + quoted(file),
                 json);
 }
 
-int run_explain(const System& system, ExplainOptions options) {
-  if (system.has_slow_runs) {  // each of the runs that would still follow takes seconds
+int run_explain(const runs::System& system, ExplainOptions options) {
+  if (system.about.has_slow_runs()) {  // each of the runs that would still follow takes seconds
     terminal::exit_at_sigterm(kInterrupted);
   }
   std::optional<Small> small;
   const Search search = search_of(options.budget, "--budget", options.jobs);
   const traces::Outcome outcome = system.read(options.file).verdict.outcome;
   const bool holds = outcome == traces::Outcome::holds;
-  options.tries_faults = search.budget_s > 0 || !system.has_slow_runs;
+  options.tries_faults = search.budget_s > 0 || !system.about.has_slow_runs();
   if (search.budget_s > 0 && !(holds && options.json) && outcome != traces::Outcome::unsupported) {
     const std::string out = options.out.empty() ? small_file(options.file) : options.out;
-    const bool replaces = may_renew(system, out, FileKind::trace, options.force);
+    const bool replaces = may_renew(out, FileKind::trace, options.force);
     small = shrink_file(system, std::exchange(options.file, out), out, replaces, search);
     if (!small) {
       return terminal::interrupted() ? kInterrupted : kNonDeterminism;
@@ -206,7 +206,7 @@ int run_explain(const System& system, ExplainOptions options) {
   }
   if (text->empty()) {
     throw faults::InputError(options.file + ": its run holds, so there is nothing to explain" +
-                             system.origin_of(system.read(options.file)));
+                             origin_of(system.about, system.read(options.file)));
   }
   traces::say("{}", *text);
   return kHolds;
@@ -214,12 +214,12 @@ int run_explain(const System& system, ExplainOptions options) {
 
 }  // namespace
 
-std::string explained(const System& system, const std::string& file, bool json) {
+std::string explained(const runs::System& system, const std::string& file, bool json) {
   return as_an_extra(system, file, json,
                      [&] { return why(system, system.read(file), {file, json, true}, {}); });
 }
 
-faults::Json explained_with_text(const System& system, const std::string& file) {
+faults::Json explained_with_text(const runs::System& system, const std::string& file) {
   const ExplainOptions options{.file = file, .json = true, .brief = true, .with_text = true};
   const std::string text =
       as_an_extra(system, file, false, [&] { return why(system, system.read(file), options, {}); });
@@ -227,25 +227,23 @@ faults::Json explained_with_text(const System& system, const std::string& file) 
   return json.is_object() ? json : faults::Json{{"text", text}};
 }
 
-std::string explained(const System& system, const traces::Trace& trace, const std::string& file) {
+std::string explained(const runs::System& system, const traces::Trace& trace,
+                      const std::string& file) {
   return as_an_extra(system, file, false,
                      [&] { return why(system, trace, {file, false, true}, {}); });
 }
 
-std::string keep_trace(const System& system, const traces::Trace& trace,
+std::string keep_trace(const runs::System& system, const traces::Trace& trace,
                        const std::string& folder) {
   const traces::Verdict& verdict = trace.verdict;
   const std::filesystem::path scenario = trace.scenario.value("name", std::string("scenario"));
-  fuzz::Cause cause = cause_of(verdict).value_or(fuzz::Cause());
-  if (!system.is_trial && verdict.property.empty()) {  // the released names have the outcome
-    cause.property = to_string(verdict.outcome);
-  }
+  const fuzz::Cause cause = cause_of(verdict).value_or(fuzz::Cause());
   return keep_finding(system,
                       {.folder = folder / scenario.filename(), .cause = cause, .seed = trace.seed},
                       traces::to_text(trace));
 }
 
-std::string keep_and_explain(const System& system, const std::vector<std::string>& texts,
+std::string keep_and_explain(const runs::System& system, const std::vector<std::string>& texts,
                              const std::string& folder, Search search, bool json) {
   if (texts.empty()) {
     return {};
@@ -255,16 +253,14 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
     for (const std::string& text : texts) {
       files.push_back(keep_trace(system, system.parse(text), folder));
     }
-  } catch (const faults::InputError& error) {
-    if (system.conventions().needs_findings) {
-      throw;
-    }
-    return excuse(error.what(), json);
+  } catch (const faults::InputError& error) {  // the exit code must still be that of the failure
+    traces::say(stderr, "{}: {}\n", system.about.name, error.what());
+    return excuse("its trace could not be written", json);
   }
   std::string best = files.front();
   return as_an_extra(system, best, json, [&] {
     search = share_of(search, texts.size());
-    search.trusts_verdict = system.has_slow_runs;
+    search.trusts_verdict = system.about.has_slow_runs();
     const auto size_of = [](const Small& it) { return std::pair(!it.without, parts_of(it.trace)); };
     std::optional<Small> smallest;
     for (const std::string& file : files) {
@@ -273,15 +269,15 @@ std::string keep_and_explain(const System& system, const std::vector<std::string
       if (small && (!smallest || size_of(*small) < size_of(*smallest))) {
         smallest = small;
         best = small_file(file);
-        check_place_of_finding(system, best);
+        check_place_of_finding(best);
         traces::save(small->trace, best, true, "--findings");
-        copy_to_released_name(system, best);
       }
     }
-    const ExplainOptions options{.file = best,
-                                 .json = json,
-                                 .brief = true,
-                                 .tries_faults = search.budget_s > 0 || !system.has_slow_runs};
+    const ExplainOptions options{
+        .file = best,
+        .json = json,
+        .brief = true,
+        .tries_faults = search.budget_s > 0 || !system.about.has_slow_runs()};
     return why(system, system.read(best), options, smallest);
   });
 }
@@ -297,13 +293,13 @@ CLI::App& explain_command(CLI::App& program, const Choose& choose, Action& actio
   explain->add_option("TRACE", options->file, "A trace that this program has written")->required();
   explain
       ->add_option(
-          "--budget,--explain", options->budget,
+          "--budget", options->budget,
           std::string(
               "How much to shrink the trace, and as much again to try other futures; 0: do\n"
               "neither.") +
               kBudgetForms)
       ->capture_default_str();
-  explain->add_option("-o,--out,--output", options->out,
+  explain->add_option("-o,--output", options->out,
                       "The file for the small trace; default: NAME.small.json for NAME.json");
   explain->add_flag("--force", options->force, "Replace that file even if it is no trace");
   explain->add_flag("--brief", options->brief,
@@ -312,10 +308,7 @@ CLI::App& explain_command(CLI::App& program, const Choose& choose, Action& actio
       ->capture_default_str();
   explain->add_flag("--json", options->json, "Print JSON");
   explain->add_option("--jobs", options->jobs, "As for shrink")->check(CLI::Range(1, 1024));
-  const auto work = [explain, options](const Chosen& chosen) {
-    if (explain->count("--budget") == 0 && chosen.system->conventions().opens_with_sizes) {
-      options->budget = chosen.system->shrink_budget;
-    }
+  const auto work = [options](const Chosen& chosen) {
     return run_explain(*chosen.system, *options);
   };
   when_chosen(*explain, action, [=] { return choose({.traces = {options->file}}); }, work);

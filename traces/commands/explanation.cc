@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "traces/commands/system_words.h"
 #include "traces/explain/timeline.h"
 #include "traces/shrink/causes.h"
 #include "traces/story/gist.h"
@@ -93,14 +94,14 @@ std::vector<story::Step> steps_to(const story::Violation& violation, const story
   return steps;
 }
 
-std::string without_text(const System& system, const traces::Verdict& verdict) {
+std::string without_text(const runs::System& system, const traces::Verdict& verdict) {
   using enum traces::Outcome;
   return verdict.outcome == holds         ? "holds"
          : verdict.outcome == interrupted ? "fails differently (the run dies or hangs)"
          : verdict.outcome == unsupported ? "ends at a call that is not simulated"
          : verdict.outcome == aborted
              ? "fails differently (a process aborts)"
-             : "fails differently (" + system.label_of(verdict.property) + " first)";
+             : "fails differently (" + label_of(system.about, verdict.property) + " first)";
 }
 
 void tell_causes(terminal::Telling& telling, const Explanation& explanation) {
@@ -166,7 +167,7 @@ std::vector<story::Step> all_steps(const story::Story& story) {
   return steps;
 }
 
-void blame(const System& system, Retold& retold, const traces::Trace& trace,
+void blame(const runs::System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without) {
   story::Story& story = retold.story;
   if (!without || story.violations.empty() || !alike(retold.trace.verdict, trace.verdict)) {

@@ -10,25 +10,18 @@
 
 #include "faults/input.h"
 #include "traces/explain/futures.h"
+#include "traces/runs/rerun.h"
 #include "traces/story/story.h"
 #include "traces/story/words.h"
 
 namespace commands {
 
-struct ExplainedStep {
-  story::Line line;
-  std::string event;  // its name, such as "raft.elected"; of a fault or a message: its kind
-};
+using story::ExplainedStep;
+using story::Trail;
 
 struct ExplainedCause {
   ExplainedStep fault;
   std::string without;  // story::Cause::without
-};
-
-// A system's own account of a violation, from the wrong records backwards.
-struct Trail {
-  std::vector<std::string> records;
-  std::vector<ExplainedStep> steps;  // in the order of time
 };
 
 struct Explanation {
@@ -59,7 +52,7 @@ std::vector<story::Step> all_steps(const story::Story& story);
 
 // Records in the story what the runs without each fault of the trace have shown. Does nothing if
 // the run that is told lacks the failure of the trace.
-void blame(const System& system, Retold& retold, const traces::Trace& trace,
+void blame(const runs::System& system, Retold& retold, const traces::Trace& trace,
            const std::optional<std::vector<traces::Verdict>>& without);
 
 // The first violation of the property. Of those that the final check finds, the first one that

@@ -128,12 +128,12 @@ std::size_t remove_faults(traces::Trace& trace, const std::vector<std::string>& 
   return named.size();
 }
 
-void add_fault(const System& system, traces::Trace& trace, const std::string& text,
+void add_fault(const runs::System& system, traces::Trace& trace, const std::string& text,
                const std::string& option, std::optional<std::int64_t> now_ms) {
   faults::Json plan = to_json(faults::Plan());
   plan.at("faults").push_back(text.starts_with('{') ? faults::parse_json(text, option)
                                                     : fault_json(text, option, now_ms));
-  const faults::PlanNames names = system.reader(trace.scenario, "scenario").plan;
+  const faults::PlanNames names = system.about.reader(trace.scenario, "scenario").plan;
   const faults::Fault fault = faults::plan_from_json(plan, option, names).faults.front();
   const auto duration_s = trace.scenario.at("duration_s").get<std::int64_t>();
   if (fault.at_ms > duration_s * 1000) {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace commands {
 
@@ -18,7 +18,7 @@ std::size_t remove_faults(traces::Trace& trace, const std::vector<std::string>& 
 // Adds KIND:HOSTS@SECONDS[+SECONDS][:MEMBER=VALUE]..., or a fault in JSON. Lists have commas, and
 // it lasts one second by default. Without @SECONDS it strikes at `now_ms`, if that is given.
 // Errors: faults::InputError naming `option`.
-void add_fault(const System& system, traces::Trace& trace, const std::string& text,
+void add_fault(const runs::System& system, traces::Trace& trace, const std::string& text,
                const std::string& option, std::optional<std::int64_t> now_ms = std::nullopt);
 
 }  // namespace commands

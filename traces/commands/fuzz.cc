@@ -1,4 +1,5 @@
 // `fuzz` runs a campaign over many seeds, each run in a process of its own.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -9,6 +10,7 @@
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/review.h"
 #include "traces/commands/shrink.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
@@ -31,8 +33,8 @@ using fuzz::Totals;
 
 constexpr std::uint64_t kToldPerFinding = 5;  // runs; later ones are only counted
 
-fuzz::Evidence evidence_of(const System& system, const Totals& totals) {
-  fuzz::Evidence evidence = runs::evidence_of(system);
+fuzz::Evidence evidence_of(const runs::System& system, const Totals& totals) {
+  fuzz::Evidence evidence = system.about.baseline.evidence;
   traces::add(evidence.blind_spots, totals.blind_spots);
   evidence.undecided_runs = totals.undecided_runs;
   if (totals.failed == 0 && totals.runs + totals.aimed_runs > 0) {
@@ -46,12 +48,12 @@ fuzz::Evidence evidence_of(const System& system, const Totals& totals) {
 
 class Teller {
  public:
-  Teller(const FuzzOptions& options, const fuzz::Subject& subject)
-      : options_(options), subject_(subject), out_(options.out()), line_(options.json) {}
+  explicit Teller(const FuzzOptions& options)
+      : options_(options), out_(options.out()), line_(options.json) {}
 
   void header() const {
     const std::string search(to_string(options_.fuzzer.search));
-    traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}{}\n", options_.system.title(),
+    traces::say(out_, "{}  fuzz  {}  seed base {}  {} jobs  {}{}\n", title_of(options_.system.about),
                 fmt::join(options_.scenario_names, ", "), options_.fuzzer.schedule.seed_base,
                 options_.fuzzer.pool.jobs, options_.db,
                 search == "seeds" ? "" : "  --search " + search);
@@ -72,7 +74,7 @@ class Teller {
     const bool is_branch = !run.task.branch.empty();
     traces::say(out_, "{} {}seed {}: {}{}{}: {}\n{}", scenario_name(run),
                 is_branch ? origin_of(run.task) : "", run.task.seed, kind, property.empty() ? "" : " ",
-                input::harmless(options_.system.label_of(property)), input::harmless(message),
+                input::harmless(label_of(options_.system.about, property)), input::harmless(message),
                 is_branch ? "" : "  " + reproduce_line(run) + "\n");
     if (run.recorded.nth == kToldPerFinding) {
       traces::say(out_, "  further runs like this one are counted but not printed\n");
@@ -84,7 +86,8 @@ class Teller {
   // is the earlier trace of the finding, which is removed.
   std::string keep_trace(const FailedRun& run, const std::string& text,
                          const std::string& replaced) {
-    const std::string trace = text.empty() ? trace_of_dead(run) : text;
+    const std::string trace = 
+        text.empty() ? runs::trace_of_dead(*options_.selected, run.task, run.failure.message) : text;
     if (trace.empty()) {
       return {};
     }
@@ -104,7 +107,7 @@ class Teller {
       }
     } catch (const faults::InputError& error) {
       line_.clear();
-      traces::say(stderr, "{}: {}\n", options_.system.name, error.what());
+      traces::say(stderr, "{}: {}\n", options_.system.about.name, error.what());
       return {};
     }
     if (run.recorded.nth <= kToldPerFinding) {
@@ -165,24 +168,18 @@ class Teller {
     if (!branch.aimed) {
       return "branch of ";
     }
-    if (branch.aimed->faults.empty() && runs::failed_run_of(options_.system)) {
+    if (branch.aimed->faults.empty() && options_.system.about.baseline.failed_run) {
       return "a run without faults, ";
     }
-    const std::string& scene = subject_.aiming->scenes[branch.scene].scene;
+    const std::string& scene = options_.selected->about.aiming->scenes[branch.scene].scene;
     return scene.empty() ? "aimed run of " : "aimed run of the scene " + scene + ", ";
   }
-  std::string trace_of_dead(const FailedRun& run) const {
-    if (run.task.branch.empty() && !options_.system.is_trial) {
-      return options_.system.trace_of_dead(scenario_name(run), run.task.seed, run.failure.message);
-    }
-    return subject_.trace_of_dead ? subject_.trace_of_dead(run.task, run.failure.message) : "";
-  }
   std::string reproduce_line(const FailedRun& run) const {
-    return options_.system.reproduce({scenario_name(run), run.task.seed}, run.failure.cause.kind);
+    return command_for_seed(options_.system.about, scenario_name(run), run.task.seed,
+                            run.failure.cause.kind);
   }
 
   const FuzzOptions& options_;
-  const fuzz::Subject& subject_;
   std::FILE* const out_;
   terminal::ProgressLine line_;
   std::set<std::string> outdated_;  // traces that no longer fail
@@ -208,12 +205,9 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
       const Search search = search_of(options.shrink, "--shrink", options.fuzzer.pool.jobs);
       const auto small =
           shrink_file(options.system, finding.trace, small_file(finding.trace), false, search);
-      if (small) {
-        copy_to_released_name(options.system, small_file(finding.trace));
-      }
       traces::say(out, "{}\n", small ? small->report : "");
     } catch (const std::exception& error) {
-      traces::say(stderr, "{}: {}: {}\n", options.system.name, finding.trace, error.what());
+      traces::say(stderr, "{}: {}: {}\n", options.system.about.name, finding.trace, error.what());
     }
   }
 }
@@ -247,7 +241,7 @@ void tell_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
   }
   print_statuses(out, overview);
   traces::say(out, "{}Details        {} campaign show {}\n", rows_of(conclusion_of(overview)),
-              options.system.name,
+              options.system.about.name,
               commands::quoted(options.db));
   std::fflush(out);
 }
@@ -268,8 +262,7 @@ int run_fuzz(FuzzOptions& options) {
   }
   make_folder(options.findings, "--findings");
   fuzz::Campaign campaign(*file, options.identity(), terminal::unix_s());
-  const fuzz::Subject subject = options.system.subject(options.scenario_names);
-  Teller teller(options, subject);
+  Teller teller(options);
   teller.header();
   terminal::catch_interrupts();
   const std::set<std::int64_t> before = campaign.findings();
@@ -284,16 +277,16 @@ int run_fuzz(FuzzOptions& options) {
       std::bind_front(&Teller::keep_trace, &teller), std::bind_front(&Teller::progress, &teller)};
   const std::int64_t started_us = terminal::monotonic_us();
   const double spent_before_s = traces::processor_spent_s();
-  fuzz::Fuzzer fuzzer(options.fuzzer, subject, campaign, around);
+  fuzz::Fuzzer fuzzer(options.fuzzer, *options.selected, campaign, around);
   std::string trouble;
   fuzz::Evidence evidence;
   try {
     campaign.set_evidence(evidence_of(options.system, {}));
-    const auto failed = runs::failed_run_of(options.system);
+    const auto failed = options.system.about.baseline.failed_run;
     if (failed) {
       fuzzer.add_failed_run(*failed);
     }
-    if (failed || !runs::evidence_of(options.system).tests_nothing()) {
+    if (failed || !options.system.about.baseline.evidence.tests_nothing()) {
       fuzzer.run();
     }
     evidence = campaign.set_evidence(evidence_of(options.system, fuzzer.totals()),
@@ -305,7 +298,7 @@ int run_fuzz(FuzzOptions& options) {
   const Totals& totals = fuzzer.totals();
   const int code = terminal::worse(known.code, terminal::worst_exit_code(totals.findings | std::views::values));
   if (!trouble.empty()) {
-    traces::say(stderr, "{}: {}\n", options.system.name, trouble);
+    traces::say(stderr, "{}: {}\n", options.system.about.name, trouble);
     return code == kHolds ? static_cast<int>(kUsage) : code;
   }
   std::set<std::int64_t> ids;
@@ -324,7 +317,7 @@ int run_fuzz(FuzzOptions& options) {
   try {
     note_known(file->database(), options.findings, before, overview.findings);
   } catch (const faults::InputError& error) {  // the reports are worth more
-    traces::say(stderr, "{}: {}\n", options.system.name, error.what());
+    traces::say(stderr, "{}: {}\n", options.system.about.name, error.what());
   }
   if (options.json) {
     faults::Json json = overview_json(options.system, overview);
@@ -404,13 +397,14 @@ int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArg
   }
   const Chosen chosen = choose({.need = Need::new_runs, .campaign = given.resume ? given.db : ""});
   FuzzOptions options(*chosen.system, given);
-  if (!chosen.file.empty()) {  // --scenario may have named it
-    std::erase(options.scenario_names, chosen.file);
+  const runs::Description& about = chosen.system->about;
+  if (about.project) {  // --scenario may have named its file
+    std::erase(options.scenario_names, about.project->file);
   }
-  if (chosen.system->has_slow_runs && command.count("--shrink") == 0) {
-    options.shrink = chosen.system->shrink_budget;
+  if (command.count("--shrink") == 0) {
+    options.shrink = default_shrink_budget(about);
   }
-  if (chosen.system->has_slow_runs && !has_limit) {
+  if (chosen.system->about.has_slow_runs() && !has_limit) {
     options.hang_after = "10m";
   }
   set_limit(options.hang_after);

@@ -1,6 +1,7 @@
 #include "traces/commands/fuzz_options.h"
 
 #include "traces/commands/own_files.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/duration.h"
 #include "traces/terminal/machine.h"
@@ -10,9 +11,9 @@
 
 namespace commands {
 void FuzzOptions::continue_with(const fuzz::Resumable& campaign) {
-  if (campaign.build != system.build()) {
+  if (campaign.build != build_of(system.about)) {
     throw faults::InputError("--resume: the newest campaign in " + db + " ran " + campaign.build +
-                             ", this program is " + system.build());
+                             ", this program is " + build_of(system.about));
   }
   if (scenario_names.empty()) {
     scenario_names = campaign.scenarios;
@@ -37,17 +38,24 @@ void FuzzOptions::check() {
     fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
   if (scenario_names.empty()) {
-    scenario_names = system.scenarios;
+    scenario_names = system.about.scenario_names();
   }
-  const bool aims = std::ranges::all_of(
-      scenario_names, [this](const std::string& name) { return system.prefers_to_aim(name); });
+  for (const std::string& name : scenario_names) {
+    if (std::ranges::count(scenario_names, name) > 1) {
+      throw faults::InputError("--scenario: \"" + name + "\" is given twice");
+    }
+  }
+  selected = system.select({.scenarios = scenario_names});
+  const bool aims = std::ranges::all_of(selected->about.scenarios, [](const runs::Scenario& it) {
+    return it.default_search == fuzz::SearchMode::aimed;
+  });
   const bool names_seeds = !runs.empty() || !seed_base.empty();
   const char* const usual = names_seeds ? "seeds" : aims ? "aimed" : "guided";
   const auto mode = fuzz::search_mode_from(search.empty() ? usual : search);
-  if (!mode || (mode == fuzz::SearchMode::aimed && !system.can_aim)) {
+  if (!mode || (mode == fuzz::SearchMode::aimed && !system.about.aiming)) {
     throw faults::InputError(
         fmt::format("--search: expected {}guided, branches or seeds, got \"{}\"",
-                    system.can_aim ? "aimed, " : "", search));
+                    system.about.aiming ? "aimed, " : "", search));
   }
   fuzzer.search = *mode;
   fuzzer.stops_at_first = stops_at_first;
@@ -55,26 +63,20 @@ void FuzzOptions::check() {
   fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
   fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);
   schedule.repeat_percent = static_cast<unsigned>(natural(repeat, "--repeat", 0, 100));
-  schedule.seed_base = seed_base.empty() ? terminal::new_seed_base(system.commit)
+  schedule.seed_base = seed_base.empty() ? terminal::new_seed_base(system.about.commit)
                                          : natural(seed_base, "--seed-base");
   if (!shard.empty()) {
-    const Shard part = parse_shard(shard, "--shard");
+    const search::Shard part = parse_shard(shard, "--shard");
     schedule.shard = part.index;
     schedule.shards = part.count;
-  }
-  for (const std::string& name : scenario_names) {
-    if (std::ranges::count(scenario_names, name) > 1) {
-      throw faults::InputError("--scenario: \"" + name + "\" is given twice");
-    }
-    system.content_of(name);  // which refuses a wrong one before any file is made
   }
   schedule.scenarios = scenario_names.size();
   check_distinct({{"--db", db}, {"--junit", junit}, {"--sarif", sarif}, {"--summary", summary}});
   if (!junit.empty()) {
-    traces::check_can_save(junit, may_renew(system, junit, FileKind::junit, force), "--junit");
+    traces::check_can_save(junit, may_renew(junit, FileKind::junit, force), "--junit");
   }
   if (!sarif.empty()) {
-    traces::check_can_save(sarif, may_renew(system, sarif, FileKind::sarif, force), "--sarif");
+    traces::check_can_save(sarif, may_renew(sarif, FileKind::sarif, force), "--sarif");
   }
   if (!summary.empty()) {
     traces::check_can_save(summary, true, "--summary");  // it is only appended to
@@ -83,12 +85,12 @@ void FuzzOptions::check() {
 
 fuzz::Identity FuzzOptions::identity() const {
   fuzz::Identity identity;
-  identity.build = system.build();
+  identity.build = build_of(system.about);
   identity.seed_base = fuzzer.schedule.seed_base;
   identity.shard = fuzzer.schedule.shard;
   identity.shards = fuzzer.schedule.shards;
-  for (const std::string& name : scenario_names) {
-    identity.scenarios.push_back({name, system.content_of(name)});
+  for (const runs::Scenario& scenario : selected->about.scenarios) {
+    identity.scenarios.push_back({scenario.name, scenario.content});
   }
   return identity;
 }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "traces/commands/budget.h"
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 #include "traces/fuzz/fuzzer.h"
 
 namespace commands {
@@ -37,11 +37,13 @@ struct FuzzArguments {
 };
 
 struct FuzzOptions : FuzzArguments {
-  explicit FuzzOptions(const System& tried, FuzzArguments given = {})
+  explicit FuzzOptions(const runs::System& tried, FuzzArguments given = {})
       : FuzzArguments(std::move(given)), system(tried) {}
 
-  const System& system;
-  fuzz::FuzzerOptions fuzzer;  // set by check()
+  const runs::System& system;
+  // Set by check().
+  std::shared_ptr<const runs::System> selected;  // with these scenarios
+  fuzz::FuzzerOptions fuzzer;
 
   static constexpr const char* kTimeDefault = "10m";
 

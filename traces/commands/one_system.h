@@ -8,7 +8,7 @@
 namespace commands {
 
 // Returns the exit code. `system`: that of `chosen`. `about` begins the help.
-int run_program_of(System& system, const Chosen& chosen, const std::string& about, int argc,
+int run_program_of(runs::System& system, const Chosen& chosen, const std::string& about, int argc,
                    char** argv);
 
 }  // namespace commands

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "faults/input.h"
 #include "traces/exports/shiviz.h"
 
 namespace commands {
@@ -93,22 +94,19 @@ bool is_own_file(const std::string& path, FileKind kind) {
          std::filesystem::is_empty(path, error) || has_mark(head_of_file(path), kind);
 }
 
-bool may_renew(const System& system, const std::string& path, FileKind kind, bool force) {
-  return force || system.conventions().replaces_files || is_own_file(path, kind) ||
-         has_name_of_report(path, kind);
+bool may_renew(const std::string& path, FileKind kind, bool force) {
+  return force || is_own_file(path, kind) || has_name_of_report(path, kind);
 }
 
-void check_place_of_finding(const System& system, const std::string& path) {
-  if (!may_renew(system, path, FileKind::trace, false)) {
+void check_place_of_finding(const std::string& path) {
+  if (!may_renew(path, FileKind::trace, false)) {
     throw faults::InputError("--findings: " + path +
                              " exists and is no trace; move it, or name another folder");
   }
 }
 
-bool may_replace(const System& system, const std::string& path, FileKind kind, bool force) {
-  const Conventions conventions = system.conventions();
-  return force || conventions.replaces_files ||
-         (conventions.replaces_own_files && is_own_file(path, kind));
+bool may_replace(const std::string& path, FileKind kind, bool force) {
+  return force || is_own_file(path, kind);
 }
 
 }  // namespace commands

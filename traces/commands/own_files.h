@@ -5,8 +5,6 @@
 #include <cstdint>
 #include <string>
 
-#include "traces/commands/system.h"
-
 namespace commands {
 
 enum class FileKind : std::uint8_t { trace, page, exported, junit, sarif, digests, campaign };
@@ -17,12 +15,12 @@ bool is_own_file(const std::string& path, FileKind kind);
 
 // For files that each call of a command writes anew, such as a JUnit report. As with test
 // runners, the report of another tool is replaced too.
-bool may_renew(const System& system, const std::string& path, FileKind kind, bool force);
+bool may_renew(const std::string& path, FileKind kind, bool force);
 
 // For a trace in the folder of findings, which no option forces. Errors: faults::InputError.
-void check_place_of_finding(const System& system, const std::string& path);
+void check_place_of_finding(const std::string& path);
 
 // For the file of -o.
-bool may_replace(const System& system, const std::string& path, FileKind kind, bool force);
+bool may_replace(const std::string& path, FileKind kind, bool force);
 
 }  // namespace commands

@@ -1,16 +1,18 @@
 #include "traces/commands/replay.h"
 
+#include <CLI/CLI.hpp>
 #include <memory>
 
 #include "traces/commands/break_at.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/fault_words.h"
-#include "traces/commands/run/listing.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/runs/rerun.h"
 #include "traces/search/stored/retry.h"
 #include "traces/story/json.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -41,7 +43,7 @@ std::string words_of(const WhatIf& what_if) {
 }
 
 // Makes `trace` that of the changed run. Returns lines about the change. Null: a run died.
-std::optional<std::string> change(const System& system, const WhatIf& what_if, bool json,
+std::optional<std::string> change(const runs::System& system, const WhatIf& what_if, bool json,
                                   traces::Trace& trace) {
   traces::Trace changed = trace;
   const std::size_t removed = remove_faults(changed, what_if.without, "--without");
@@ -114,13 +116,14 @@ std::string tape_note(std::size_t given, std::size_t unmatched) {
 
 // Makes `trace` the run that is to be shown, and returns lines about it. Null: it was interrupted.
 // A trace does not know each file that has run, so this is also for a system that seems unchanged.
-std::optional<std::string> retry_after_edit(const System& system, const WhatIf& what_if, bool json,
-                                            traces::Trace& trace) {
+std::optional<std::string> retry_after_edit(const runs::System& system, const WhatIf& what_if,
+                                            bool json, traces::Trace& trace) {
   const search::Retried now = search::retry(system, trace, terminal::processors());
   if (now.result == search::Retried::Result::interrupted) {
     return std::nullopt;
   }
-  if (!system.has_changed && now.result == search::Retried::Result::fails && now.why.empty()) {
+  if (system.about.project->changes.empty() && now.result == search::Retried::Result::fails &&
+      now.why.empty()) {
     return "";
   }
   trace = now.trace;
@@ -136,18 +139,8 @@ std::optional<std::string> retry_after_edit(const System& system, const WhatIf& 
               : "");
 }
 
-// A trial prints its calls itself, from the same run as its events.
-bool list_calls(const System& system, const traces::Trace& trace, const std::string& file,
-                const Shown& shown) {
-  const std::optional<std::string> text = system.retold(trace, file, [&](const Retold& retold) {
-    return listing_of(retold.story, shown, retold.story.end_us);
-  });
-  traces::say("{}", text.value_or(""));
-  return text.has_value();
-}
-
 int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
-  const System& system = *chosen.system;
+  const runs::System& system = *chosen.system;
   traces::Trace trace = system.read(what_if.file);
   const std::string& save_as = what_if.save_as;
   const Period checked(shown.from, shown.until);
@@ -162,10 +155,11 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
   }
   std::vector<std::string> notes{note_line("Recorded", verdict_text(trace.verdict))};
   // The run of a trace that has hung would take its whole limit again.
-  const bool is_worth_a_run = system.has_changed || trace.verdict.whole;
+  const std::optional<runs::Project>& project = system.about.project;
+  const bool is_worth_a_run = project && (!project->changes.empty() || trace.verdict.whole);
   std::optional<std::string> now = "";
-  if (system.retries_traces && is_worth_a_run && runs::is_failure(trace.verdict) &&
-      !what_if.changes() && !shown.verify && shown.break_at.empty()) {
+  if (is_worth_a_run && runs::is_failure(trace.verdict) && !what_if.changes() && !shown.verify &&
+      shown.break_at.empty()) {
     now = retry_after_edit(system, what_if, shown.json, trace);
   }
   if (!now) {
@@ -185,13 +179,8 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
     traces::save(trace, save_as, what_if.force, "--save-trace");
     notes.push_back(note_line("Trace", save_as));
   }
-  if (!system.is_trial && !shown.quiet && (shown.calls || shown.filters_calls())) {
-    if (!list_calls(system, trace, what_if.file, shown)) {
-      return not_retold(system, what_if.file);
-    }
-    shown.quiet = true;
-  }
-  Replayed replayed = chosen.replay(trace, save_as.empty() ? what_if.file : save_as, shown);
+  Replayed replayed = chosen.show(
+      system, {.trace = &trace, .file = save_as.empty() ? what_if.file : save_as, .shown = shown});
   if (!trace.note.empty()) {
     notes.insert(notes.begin(), note_line("Note", trace.note));
   }
@@ -199,7 +188,7 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
     notes.push_back(note_line("Tape", tape_note(trace.tape.size(), replayed.unmatched)));
   }
   replayed.notes.insert(replayed.notes.begin(), notes.begin(), notes.end());
-  replayed.compared.text += replayed.compared.same ? "" : system.origin_of(trace);
+  replayed.compared.text += replayed.compared.same ? "" : origin_of(system.about, trace);
   return conclude(std::move(replayed), shown.verify);
 }
 
@@ -207,6 +196,27 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
 
 std::string note_line(const char* label, const std::string& text) {
   return terminal::harmless(fmt::format("{:15}{}", label, text));
+}
+
+int not_retold(const runs::System& system, const std::string& file) {
+  if (terminal::interrupted()) {
+    return kInterrupted;
+  }
+  traces::say(stderr, "{}: {}: the run died\n", system.about.name, file);
+  return kAborted;
+}
+
+Replayed show_verdict(const runs::System& system, const Showing& showing) {
+  const runs::Played played = system.play(
+      {.trace = showing.trace == nullptr ? system.draw({.seed = showing.seed}) : *showing.trace});
+  const auto report = [verdict = played.trace.verdict](const std::vector<std::string>& notes) {
+    traces::say("{}\n{}", note_line("Run", verdict_text(verdict)),
+                rows_of(traces::decide(terminal::exit_code(verdict.outcome))));
+    for (const std::string& note : notes) {
+      traces::say("{}\n", note);
+    }
+  };
+  return {.outcome = played.trace.verdict.outcome, .compared = played.compared, .report = report};
 }
 
 int conclude(Replayed replayed, bool verify) {
@@ -301,7 +311,8 @@ CLI::Option* add_live(CLI::App& command, Shown& shown) {
       "Also write what machines print to standard error, while the run goes on");
 }
 
-CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action) {
+CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action,
+                         const ReplayPath& replay_path) {
   const auto what_if = std::make_shared<WhatIf>();
   CLI::App& replay = *program.add_subcommand(
       "replay",
@@ -314,8 +325,8 @@ CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, 
   add_shown(replay, shown);
   add_stops(replay, shown);
   add_changes(replay, *what_if);
-  const auto work = [&shown, &replay, what_if](const Chosen& chosen) {
-    const std::optional<int> code = chosen.system->replay_other(what_if->file, replay);
+  const auto work = [&shown, &replay, what_if, replay_path](const Chosen& chosen) {
+    const std::optional<int> code = replay_path ? replay_path(what_if->file, replay) : std::nullopt;
     return code ? *code : run_replay(chosen, *what_if, shown);
   };
   when_chosen(replay, action, [=] { return choose({.traces = {what_if->file}}); }, work);

@@ -6,15 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "traces/compare.h"
+#include "traces/runs/system.h"
 
 namespace CLI {
 class App;
 }
 
 namespace commands {
-
-struct System;
 
 // What to print of a run.
 struct Shown {
@@ -52,6 +50,20 @@ struct Replayed {
   std::uint64_t faults = 0;      // that have struck, if the system counts them
   std::optional<int> code = {};  // of its verdict, if more than `outcome` has decided that
 };
+
+// One run whose events are printed. It is made in this process, so that a debugger can follow it.
+struct Showing {
+  std::uint64_t seed = 1;
+  const traces::Trace* trace = nullptr;  // in place of the seed
+  std::string file = {};                 // of that trace; empty: it has none
+  Shown shown = {};
+};
+
+// For a system that prints no events.
+Replayed show_verdict(const runs::System& system, const Showing& showing);
+
+// The exit code when a run in another process has given no result. Says why.
+int not_retold(const runs::System& system, const std::string& file);
 
 // In place of the verdict, for a run that the user has stopped before its end.
 inline constexpr const char* kStoppedRow = "Stopped        as asked, and nothing failed so far\n";

@@ -6,6 +6,7 @@
 
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/words.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
@@ -16,7 +17,7 @@ namespace {
 
 class Review {
  public:
-  Review(const System& system, const KnownFindings& known) : system_(system), known_(known) {}
+  Review(const runs::System& system, const KnownFindings& known) : system_(system), known_(known) {}
 
   // Runs its smallest trace.
   fuzz::Examined examine(fuzz::Examined examined) {
@@ -26,8 +27,7 @@ class Review {
       finding.small = small_file(finding.trace);
     }
     const std::string file = best_trace(finding);
-    // The run of a trial would only hang again.
-    const bool would_hang = system_.is_trial && finding.cause.kind == fuzz::Kind::hung;
+    const bool would_hang = finding.cause.kind == fuzz::Kind::hung;
     if (terminal::interrupted() || !is_there(file) || would_hang) {
       return examined;
     }
@@ -89,7 +89,8 @@ class Review {
              terminal::exit_code(b.finding.cause.kind);
     });
     failing_.assign(worst_first.begin(), worst_first.end());
-    const auto merge = system_.has_signatures ? fuzz::merge_same_causes : fuzz::merge_kin;
+    // The checks of a project are independent programs, so two that fail have no common cause.
+    const auto merge = system_.about.project ? fuzz::merge_same_causes : fuzz::merge_kin;
     overview.findings = merge(failing_);
     add_known_passes();
     overview.fixed = merge(unless_failing(holding_, fuzz::Status::fixed));
@@ -167,7 +168,7 @@ class Review {
     return kept;
   }
 
-  const System& system_;
+  const runs::System& system_;
   const KnownFindings& known_;
   std::vector<fuzz::Examined> failing_;
   std::vector<fuzz::Examined> holding_;
@@ -177,7 +178,7 @@ class Review {
 
 }  // namespace
 
-void review_campaign(const System& system, const KnownFindings& known,
+void review_campaign(const runs::System& system, const KnownFindings& known,
                      const std::set<std::int64_t>& before, fuzz::Overview& overview) {
   Review review(system, known);
   for (const fuzz::FindingView& finding : overview.findings) {
@@ -189,9 +190,9 @@ void review_campaign(const System& system, const KnownFindings& known,
   review.finish(overview);
 }
 
-Explanations review_database(const System& system, const KnownFindings& known,
+Explanations review_database(const runs::System& system, const KnownFindings& known,
                              const std::set<std::int64_t>& before, fuzz::Overview& overview) {
-  const std::string build = system.build();
+  const std::string build = build_of(system.about);
   const bool ran_last = !overview.campaigns.empty() && overview.campaigns.back().build == build;
   Review review(system, known);
   terminal::ProgressLine line(false);

@@ -19,12 +19,12 @@ using Explanations = std::map<std::string, faults::Json>;
 
 // For `fuzz`: all findings of the overview have occurred with this program. `before`: those that
 // the database had when the campaign began.
-void review_campaign(const System& system, const KnownFindings& known,
+void review_campaign(const runs::System& system, const KnownFindings& known,
                      const std::set<std::int64_t>& before, fuzz::Overview& overview);
 
 // For `report`: any program may have found them. `before`: those that were not new in the last
 // campaign.
-Explanations review_database(const System& system, const KnownFindings& known,
+Explanations review_database(const runs::System& system, const KnownFindings& known,
                              const std::set<std::int64_t>& before, fuzz::Overview& overview);
 
 }  // namespace commands

@@ -2,6 +2,7 @@
 
 #include "traces/commands/explain.h"
 #include "traces/commands/own_files.h"
+#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
 #include "traces/shrink/driver/make_small.h"
@@ -9,6 +10,8 @@
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
 #include "traces/writer.h"
+
+#include <CLI/CLI.hpp>
 
 namespace commands {
 namespace {
@@ -22,13 +25,13 @@ struct ShrinkCommand {
 };
 
 // Where a failure is hard to make small, another run of it may be easy, so they share the budget.
-int run_shrink(const System& system, ShrinkCommand command) {
+int run_shrink(const runs::System& system, ShrinkCommand command) {
   if (command.files.size() > 1 && !command.out.empty()) {
     throw faults::InputError(
-        fmt::format("--out: expected one trace, got {}", command.files.size()));
+        fmt::format("--output: expected one trace, got {}", command.files.size()));
   }
   Search search = search_of(command.budget, "--budget", command.search.jobs);
-  if (search.budget_s == 0 && !system.conventions().shrinks_any_trace) {
+  if (search.budget_s == 0) {
     throw faults::InputError("--budget: expected more than nothing, got \"" + command.budget +
                              "\"");
   }
@@ -41,7 +44,7 @@ int run_shrink(const System& system, ShrinkCommand command) {
   std::map<std::size_t, std::string> by_size;
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
-    const bool replaces = may_replace(system, out, FileKind::trace, command.force);
+    const bool replaces = may_replace(out, FileKind::trace, command.force);
     if (const auto small = shrink_file(system, file, out, replaces, command.search)) {
       traces::say("{}\n", small->report);
       by_size.emplace(parts_of(small->trace), out);
@@ -56,25 +59,24 @@ int run_shrink(const System& system, ShrinkCommand command) {
 
 }  // namespace
 
-std::optional<Small> shrink_file(const System& system, const std::string& file,
+std::optional<Small> shrink_file(const runs::System& system, const std::string& file,
                                  const std::string& out, bool replace, const Search& search) {
   const traces::Trace trace = system.read(file);
   const traces::Outcome outcome = trace.verdict.outcome;
-  if (!system.conventions().shrinks_any_trace &&
-      (outcome == traces::Outcome::holds || outcome == traces::Outcome::interrupted)) {
+  if (outcome == traces::Outcome::holds || outcome == traces::Outcome::interrupted) {
     throw faults::InputError(fmt::format(
         "{}: verdict.outcome: expected a failure to shrink, got \"{}\"", file, to_string(outcome)));
   }
-  traces::check_can_save(out, replace, "--out");
+  traces::check_can_save(out, replace, "--output");
   std::optional<Small> small = make_small(system, trace, search);
   if (small) {
-    traces::save(small->trace, out, replace, "--out");
+    traces::save(small->trace, out, replace, "--output");
     small->report += fmt::format("Trace          {}\nRun it         {} replay {}\n", out,
-                                 quoted(system.program), quoted(out));
+                                 quoted(system.about.program), quoted(out));
   } else if (!terminal::interrupted()) {
     traces::say(stderr, "{}: {}: this program does not fail as the trace says ({}){}; see replay\n",
-                system.name, file, failure_of(trace.verdict),
-                terminal::harmless(system.origin_of(trace)));
+                system.about.name, file, failure_of(trace.verdict),
+                terminal::harmless(origin_of(system.about, trace)));
   }
   return small;
 }
@@ -91,11 +93,11 @@ CLI::App& shrink_command(CLI::App& program, const Choose& choose, Action& action
                    "Traces that this program has written. Several traces of one failure share the\n"
                    "budget, and the smallest result is explained")
       ->required();
-  shrink->add_option("-o,--out,--output", command->out,
+  shrink->add_option("-o,--output", command->out,
                      "The file for the small trace; default: NAME.small.json for NAME.json");
   shrink
       ->add_option(
-          "--budget,--explain", command->budget,
+          "--budget", command->budget,
           std::string("How much to search. The smallest trace so far is then written, also after\n"
                       "Ctrl-C.") +
               kBudgetForms)
@@ -107,11 +109,10 @@ CLI::App& shrink_command(CLI::App& program, const Choose& choose, Action& action
                    "How many runs to make at the same time; default: one per processor")
       ->check(CLI::Range(1, 1024));
   shrink->add_flag("--force", command->force,
-                   "Replace the file for the small trace if it exists. For a Compose file or a "
-                   "trial, an\nearlier trace is replaced anyway");
+                   "Replace the file for the small trace even if it is no trace");
   const auto work = [shrink, command](const Chosen& chosen) {
     if (shrink->count("--budget") == 0) {
-      command->budget = chosen.system->shrink_budget;
+      command->budget = default_shrink_budget(chosen.system->about);
     }
     return run_shrink(*chosen.system, *command);
   };

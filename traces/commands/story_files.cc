@@ -1,4 +1,5 @@
 // `view` and `export` run a trace again, and write its story to a file.
+#include <CLI/CLI.hpp>
 #include <filesystem>
 
 #include "traces/commands/explanation.h"
@@ -29,13 +30,12 @@ struct StoryOptions {
   std::string until;
 };
 
-void choose_output(const System& system, StoryOptions& options, const std::string& ending,
-                   FileKind kind) {
+void choose_output(StoryOptions& options, const std::string& ending, FileKind kind) {
   if (options.output.empty()) {
     options.output = std::filesystem::path(options.file).replace_extension(ending);
-    options.force = may_renew(system, options.output, kind, options.force);
+    options.force = may_renew(options.output, kind, options.force);
   } else {
-    options.force = may_replace(system, options.output, kind, options.force);
+    options.force = may_replace(options.output, kind, options.force);
   }
   if (std::error_code error; std::filesystem::equivalent(options.output, options.file, error)) {
     throw faults::InputError("--output: expected another file than the trace");
@@ -43,32 +43,27 @@ void choose_output(const System& system, StoryOptions& options, const std::strin
   traces::check_can_save(options.output, options.force, "--output");
 }
 
-// The text of the file, behind a line that sums it up.
-std::string with_summary(const System& system, const Retold& retold, const std::string& text) {
-  if (!retold.warning.empty()) {
-    traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.name, retold.warning);
+void warn_of_other_run(const runs::System& system, const Retold& run) {
+  if (!run.warning.empty()) {
+    traces::say(stderr, "{}: this is not the run of the trace: {}\n", system.about.name,
+                run.warning);
   }
-  return fmt::format(": {} events, {} messages, {} violations, {} bytes\n{}",
-                     retold.story.events.size(), retold.story.messages.size(),
-                     retold.story.violations.size(), text.size(), text);
 }
 
-// `both`: from with_summary().
-int deliver(const System& system, const StoryOptions& options,
-            const std::optional<std::string>& both) {
-  if (!both) {
+// Prints only the name of the file, so that a script can open it.
+int deliver(const runs::System& system, const StoryOptions& options,
+            const std::optional<std::string>& text) {
+  if (!text) {
     return not_retold(system, options.file);
   }
-  const std::size_t summary_end = both->find('\n');
-  traces::save_text(both->substr(summary_end + 1), options.output, options.force, "--output");
-  traces::say("{}{}\n", options.output,
-              both->substr(0, system.conventions().names_files_only ? 0 : summary_end));
+  traces::save_text(*text, options.output, options.force, "--output");
+  traces::say("{}\n", options.output);
   return kHolds;
 }
 
-int run_view(const System& system, StoryOptions options) {
+int run_view(const runs::System& system, StoryOptions options) {
   constexpr std::int64_t kPoints = 24;  // of the curve
-  choose_output(system, options, ".html", FileKind::page);
+  choose_output(options, ".html", FileKind::page);
   const Search search = search_of(options.futures, "--futures");
   const traces::Trace trace = system.read(options.file);
   const bool holds = trace.verdict.outcome == traces::Outcome::holds;
@@ -84,7 +79,7 @@ int run_view(const System& system, StoryOptions options) {
     story::Story& story = retold.story;
     story.recipe.recorded_failure =
         runs::is_failure(trace.verdict) ? verdict_text(trace.verdict) : "";
-    fuzz::Evidence evidence = runs::evidence_of(system);
+    fuzz::Evidence evidence = system.about.baseline.evidence;
     traces::add(evidence.blind_spots, retold.blind_spots);
     if (const std::vector<std::string> why = evidence.conclusion(kHolds).reasons(); !why.empty()) {
       story.recipe.gap = why.front();
@@ -95,23 +90,25 @@ int run_view(const System& system, StoryOptions options) {
     for (const Moment& moment : moments) {
       story.futures.push_back({moment.at_s * 1'000'000, moment.failed, moment.tried});
     }
-    return with_summary(system, retold, view::page(story));
+    warn_of_other_run(system, retold);
+    return view::page(story);
   };
   return deliver(system, options,
                  retold_with_histories(system, trace, options.file, passing, write));
 }
 
-int run_export(const System& system, StoryOptions options) {
+int run_export(const runs::System& system, StoryOptions options) {
   const exports::Format& format = exports::format_named(options.format);
   const Period period(options.from, options.until);
-  choose_output(system, options, "." + options.format, FileKind::exported);
+  choose_output(options, "." + options.format, FileKind::exported);
   const auto write = [&](Retold& retold) {
     story::Story& story = retold.story;
     story = story::within(std::move(story), traces::microseconds(period.from),
                           traces::microseconds(period.until));
-    return with_summary(system, retold, format.write(story));
+    warn_of_other_run(system, retold);
+    return format.write(story);
   };
-  return deliver(system, options, system.retold(system.read(options.file), options.file, write));
+  return deliver(system, options, retold(system, system.read(options.file), options.file, write));
 }
 
 CLI::App* add_story_command(CLI::App& program, const char* name, const std::string& about,

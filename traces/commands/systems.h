@@ -10,13 +10,19 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/prove/prover.h"
+#include "traces/commands/prove/plan.h"
 #include "traces/commands/replay.h"
-#include "traces/commands/run/runner.h"
-#include "traces/commands/system.h"
 #include "traces/runs/system.h"
+#include "traces/terminal/exit_code.h"
+
+namespace CLI {
+class Option;
+}
 
 namespace commands {
+
+// Carries out the command that the user chose, and returns the exit code.
+using Action = std::function<int()>;
 
 // What a command is going to ask of its system.
 enum class Need : std::uint8_t {
@@ -34,21 +40,19 @@ struct Clues {
   bool is_search = true;                 // false: new runs are only those of one seed
 };
 
-// A system, and its hooks for the commands that need more than System has.
+// A system, and its parts of two commands.
 struct Chosen {
-  std::shared_ptr<const System> system;
-  std::string file = {};  // that describes the system; empty: it is compiled in
-  // Runs the trace in this process, and prints its events.
-  std::function<Replayed(const traces::Trace&, const std::string& file, const Shown&)> replay = {};
-  std::shared_ptr<Prover> prover = {};
-  // Ownership: the options and this object outlive the runner.
-  std::function<std::unique_ptr<Runner>(const RunOptions&)> runner = {};
+  std::shared_ptr<const runs::System> system;
+  // For `replay` and --seed. It gets `system`, or what System::select() has made of it.
+  std::function<Replayed(const runs::System&, const Showing&)> show = show_verdict;
+  std::function<ProofPlan(const runs::System&, const search::Proving&)> plan_proofs =
+      plan_of_faults;
 };
-
 using Choose = std::function<Chosen(const Clues&)>;
 
-// With the hooks that work for every system.
-Chosen chosen_of(const std::shared_ptr<const runs::System>& system);
+// Replays a counterexample that is no trace, and returns the exit code. Null: the file is none.
+using ReplayPath =
+    std::function<std::optional<int>(const std::string& file, const CLI::App& replay)>;
 
 // A system that is compiled into `drawproof`, with the commands that only it has.
 struct Bundled {
@@ -57,11 +61,16 @@ struct Bundled {
   std::function<void(CLI::App& program, Action&)> add_run;
   std::function<void(CLI::App& program, Action&)> add_simulation_commands;
   std::function<void(CLI::App& program, Action&)> add_operator_commands;
-  std::shared_ptr<Prover> prover;  // that of choose(), which adds its options before the parse
+  std::string about_proofs;                                // for the help of `prove`
+  std::function<void(CLI::App& prove)> add_prove_options;  // which choose() then heeds
+  ReplayPath replay_path;
   std::vector<std::string> scenarios;
   std::vector<std::string> default_scenarios;                           // of a campaign
   std::map<std::string, std::function<std::string()>> reference_pages;  // by name
 };
+
+// When `command` is chosen, `action` catches Ctrl-C and does the work.
+void when_chosen(CLI::App& command, Action& action, Action work);
 
 // When `command` is chosen, `action` chooses the system and does the work. Ctrl-C is caught only
 // after the choice, which may take a whole run and has nothing to report.
@@ -79,17 +88,11 @@ CLI::App& debug_command(CLI::App& program, const Choose& choose, Action& action)
 CLI::App& view_command(CLI::App& program, const Choose& choose, Action& action);
 CLI::App& export_command(CLI::App& program, const Choose& choose, Action& action);
 // Ownership: `shown` outlives `action`.
-CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action);
-// `about` begins its help. The caller adds the options of the provers.
+CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, Action& action,
+                         const ReplayPath& replay_path = {});
+// `about` begins its help. The caller adds the options of its systems.
 CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::string& about,
                         Action& action);
-
-// As in campaign_report.h, for a database that may have findings of several systems.
-using SystemOfFinding = std::function<const System&(const fuzz::FindingView&)>;
-void print_overview(const System& system, const fuzz::Overview& overview,
-                    const SystemOfFinding& system_of);
-faults::Json overview_json(const System& system, const fuzz::Overview& overview,
-                           const SystemOfFinding& system_of);
 
 // Adds --live, for systems whose machines print.
 CLI::Option* add_live(CLI::App& command, Shown& shown);

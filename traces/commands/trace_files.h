@@ -1,17 +1,14 @@
 // The names of the traces in a folder of findings.
 //
-// A system may name them after the property, as in S3-seed-17.json. The names that releases have
-// given to the traces of a trial have only the seed, so two failures of one seed would share a
-// file. The trace of a Compose file is therefore named after its failure, as in
-// nobody-pays-twice-3fa2-seed-1.json, and seed-1.json is a copy of the latest one. The programs of
-// trials in C++ still print seed-1.json, so their trace gets its own name only when another failure
-// needs that file.
+// A trace is named after its failure and its seed, as in S3-seed-17.json. If the system has no
+// catalogue of properties, the name has the beginning of the property and a hash of the failure, as
+// in nobody-pays-twice-3fa2-seed-1.json.
 #pragma once
 
 #include <set>
 #include <string>
 
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace commands {
 
@@ -25,17 +22,22 @@ struct FindingPlace {
   fuzz::Branch branch = {};
 };
 
+// Without the folder.
+std::string trace_file_name(const runs::Description& system, const FindingPlace& place);
+
 // Writes the text of a trace, in place of an earlier one with the same failure, and returns the
-// file. Errors, also below: faults::InputError.
-std::string keep_finding(const System& system, const FindingPlace& place, const std::string& text);
-// For the small version of such a trace, after it was written.
-void copy_to_released_name(const System& system, const std::string& file);
-// With its copy. A file that is missing is no error.
+// file. Errors: faults::InputError.
+std::string keep_finding(const runs::System& system, const FindingPlace& place,
+                         const std::string& text);
+// A file that is missing is no error.
 void remove_finding(const std::string& file);
 
-// The JSON files in the folder and below it, without copies. A small trace stands for the one that
+// The JSON files in the folder and below it. A small trace stands for the one that
 // it was made of.
 std::set<std::string> trace_files_below(const std::string& folder, std::error_code& error);
+
+// Whether it is the trace of a seed whose two runs have differed. Its verdict does not show that.
+bool is_of_non_determinism(const std::string& file);
 
 // "DIR/NAME.json" for that and for "DIR/NAME.small.json".
 std::string whole_file(const std::string& file);

@@ -111,9 +111,9 @@ SeedRange parse_range(const std::string& text, const std::string& option) {
   return range;
 }
 
-Shard parse_shard(const std::string& text, const std::string& option) {
+search::Shard parse_shard(const std::string& text, const std::string& option) {
   constexpr std::uint64_t kShardsMax = 1'000'000;
-  Shard shard;
+  search::Shard shard;
   const std::size_t slash = text.find('/');
   const bool parsed = slash != std::string::npos &&
                       parse_number(std::string_view(text).substr(0, slash), shard.index) &&

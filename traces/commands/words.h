@@ -8,6 +8,7 @@
 
 #include "simnet/time.h"
 #include "system/input/options.h"
+#include "traces/search/proving.h"
 
 namespace commands {
 
@@ -20,13 +21,8 @@ struct SeedRange {
 // Quotes a text so that a POSIX shell reads it as one word.
 std::string quoted(const std::string& text);
 
-// One of `count` parts of some work.
-struct Shard {
-  std::uint64_t index = 0;
-  std::uint64_t count = 1;
-};
 // "i/n" with i from 0 to n - 1. Errors: faults::InputError naming `option`.
-Shard parse_shard(const std::string& text, const std::string& option);
+search::Shard parse_shard(const std::string& text, const std::string& option);
 
 // "A..B" with A <= B. Errors: faults::InputError naming `option`.
 SeedRange parse_range(const std::string& text, const std::string& option);

@@ -150,18 +150,18 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
 std::shared_ptr<ComposeSystem> system_of(const Project& project, const ScenePlan& plan,
                                          trial::Setup setup, const std::string& called_as,
                                          const Json& files) {
-  auto system = std::make_shared<ComposeSystem>(std::move(setup), called_as);
-  system->file = project.file;
-  system->content = story::dumped(
+  auto system = std::make_shared<ComposeSystem>(std::move(setup), project.file, called_as);
+  system->about.scenarios.front().content = story::dumped(
       {{kScenarioMember, noted_of(project, plan)}, {"files", files}, {"quotas", plan.expected}});
   for (const auto& [name, value] : project.variables) {
-    system->command +=
+    system->about.command +=
         value ? assignment(name, *value, project.secret_variables.contains(name)) : "";
   }
-  system->command += test_command(called_as, project.file, project.more_files);
-  system->evidence.accepted = project.accepted_gaps;
-  system->regressions = std::filesystem::path(project.file).replace_filename(kRegressionsFolder);
-  system->place_of = std::bind_front(place_of_finding, project);
+  system->about.command += test_command(called_as, project.file, project.more_files);
+  system->about.baseline.evidence.accepted = project.accepted_gaps;
+  system->about.project->regressions =
+      std::filesystem::path(project.file).replace_filename(kRegressionsFolder);
+  system->about.project->place_of = std::bind_front(place_of_finding, project);
   return system;
 }
 
@@ -266,9 +266,9 @@ traces::BlindSpots check_named_faults(const Project& project, trial::Setup setup
 // Without a check of the state, a longer run would have nothing more to show. `tables` is none,
 // because the serial runs have the same jobs.
 void look_for_late_effects(const Project& project, const trial::Setup& setup,
-                           ComposeSystem& system) {
+                           runs::Baseline& known) {
   using enum traces::BlindSpot::Kind;
-  traces::BlindSpots& spots = system.evidence.blind_spots;
+  traces::BlindSpots& spots = known.evidence.blind_spots;
   const bool checks_state = !project.checks.empty() ||
                             std::ranges::count(project.services, Role::final, &Service::role) > 0;
   if (!checks_state && !project.tables.empty()) {
@@ -276,19 +276,19 @@ void look_for_late_effects(const Project& project, const trial::Setup& setup,
                   .subject = fmt::format("{} s", project.rest / std::chrono::seconds(1))});
   }
   const bool may_fail = checks_state ||
-                        system.evidence.properties.contains(trial::kNobodyPaysTwice) ||
+                        known.evidence.properties.contains(trial::kNobodyPaysTwice) ||
                         !setup.sometimes.empty();
   if (!may_fail || project.linger == std::chrono::seconds()) {
     return;
   }
   const fuzz::Result result = run_for_late_effects(project, setup);
   if (result.outcome != traces::Outcome::holds) {
-    system.failed_run = result;
+    known.failed_run = result;
     return;
   }
   traces::add(spots, result.blind_spots);
   if (!has_kind(spots, late_effects)) {
-    system.checks.value().push_back(
+    known.evidence.checked.value().push_back(
         fmt::format("late effects for {} s after the clients", project.linger.count()));
   }
 }
@@ -312,27 +312,32 @@ std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
     setup.kinds.emplace();
   }
   auto system = system_of(*project, *baseline.plan, setup, call.called_as, baseline.files);
-  system->aim_at(targets_of(*project, setup.faults_from, baseline.start_up_calls));
-  system->checks = baseline.evidence.checked;
-  system->evidence = baseline.evidence;
-  system->evidence.accepted = project->accepted_gaps;
-  traces::add(system->evidence.blind_spots, idle);
+  system->about.aiming = std::make_shared<fuzz::Aiming>(
+      fuzz::Aiming{.scenes = {targets_of(*project, setup.faults_from, baseline.start_up_calls)}});
+  system->about.scenarios.front().default_search = fuzz::SearchMode::aimed;
+  runs::Baseline& known = system->about.baseline;
+  known.evidence = baseline.evidence;
+  known.evidence.accepted = project->accepted_gaps;
+  traces::add(known.evidence.blind_spots, idle);
   for (const std::string& key : project->unsimulated_keys) {
-    system->evidence.blind_spots.insert(
+    known.evidence.blind_spots.insert(
         {.kind = traces::BlindSpot::Kind::unsimulated_key, .subject = key});
   }
   if (baseline.set_up_failure) {
-    system->set_up_failure = as_failure(*baseline.set_up_failure);
+    known.set_up_failure = as_failure(*baseline.set_up_failure);
   }
-  system->failed_run =
+  known.failed_run =
       baseline.is_suspect ? failure_without_faults(*project, setup, 1) : baseline.failed_run;
-  if (!system->failed_run && !baseline.final_failure.empty()) {
-    system->evidence.blind_spots.insert(
+  if (!known.failed_run && !baseline.final_failure.empty()) {
+    known.evidence.blind_spots.insert(
         {.kind = traces::BlindSpot::Kind::other_timing, .subject = baseline.final_failure});
   }
-  if (call.is_search && !system->failed_run && !system->set_up_failure &&
-      !system->evidence.tests_nothing()) {
-    look_for_late_effects(*project, setup, *system);
+  if (call.is_search && !known.failed_run && !known.set_up_failure &&
+      !known.evidence.tests_nothing()) {
+    look_for_late_effects(*project, setup, known);
+  }
+  if (known.evidence.checked && known.evidence.checked->empty()) {
+    known.evidence.blind_spots.insert({.kind = traces::BlindSpot::Kind::no_check});
   }
   return system;
 }
@@ -375,7 +380,7 @@ std::shared_ptr<ComposeSystem> system_for_trace(const Call& call) {
   const SharedProject shared = std::make_shared<Project>(std::move(project));
   auto system =
       system_of(*shared, *plan, setup_of(shared, new_boots(), plan, nullptr), call.called_as, {});
-  system->has_changed = !changed.empty();
+  system->about.project->changes = changed;
   return system;
 }
 
@@ -400,9 +405,8 @@ std::shared_ptr<ComposeSystem> system_for_words(const Json& scenario,
   auto system = std::make_shared<ComposeSystem>(
       trial::Setup{.name = "",
                    .programs = trial::Programs{.member = kScenarioMember, .noted = noted}},
-      called_as);
-  system->file = file;
-  system->command = command + test_command(called_as, file, more_files_in(noted, file));
+      file, called_as);
+  system->about.command = command + test_command(called_as, file, more_files_in(noted, file));
   return system;
 }
 

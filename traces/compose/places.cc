@@ -30,7 +30,7 @@ std::string real_file_of(const Service& service, const std::string& seen) {
   return std::filesystem::is_regular_file(found, error) ? found : "";
 }
 
-std::optional<fuzz::SourcePlace> place_of_assertion(const Project& project,
+std::optional<runs::SourcePlace> place_of_assertion(const Project& project,
                                                     const traces::Trace& trace) {
   const faults::Json noted = trace.scenario.value(kScenarioMember, faults::Json::object());
   const faults::Json it = noted.value(kAssertionMember, faults::Json());
@@ -44,7 +44,7 @@ std::optional<fuzz::SourcePlace> place_of_assertion(const Project& project,
   for (const Service& service : project.services) {
     if (std::ranges::count(service.machines, it.at("machine").get<std::string>()) != 0) {
       if (const std::string file = real_file_of(service, it.at("file")); !file.empty()) {
-        return fuzz::SourcePlace{.file = from_working_folder(file),
+        return runs::SourcePlace{.file = from_working_folder(file),
                                  .line = std::max(it.at("line").get<std::uint32_t>(), 1U)};
       }
     }
@@ -67,7 +67,7 @@ std::string payer_in(const traces::Trace& trace) {
 }
 
 // A message begins with the machine that has failed. Only those of the bank name none.
-const Service* service_of_finding(const Project& project, const fuzz::FindingView& finding,
+const Service* service_of_finding(const Project& project, const fuzz::Failure& finding,
                                   const traces::Trace* trace) {
   const bool is_of_bank = finding.cause.property == trial::kNobodyPaysTwice;
   const std::string first_word =
@@ -89,10 +89,10 @@ const Service* service_of_finding(const Project& project, const fuzz::FindingVie
 
 }  // namespace
 
-fuzz::SourcePlace place_of_finding(const Project& project, const fuzz::FindingView& finding,
+runs::SourcePlace place_of_finding(const Project& project, const fuzz::Failure& finding,
                                    const traces::Trace* trace) {
   if (trace != nullptr) {
-    if (const std::optional<fuzz::SourcePlace> place = place_of_assertion(project, *trace)) {
+    if (const std::optional<runs::SourcePlace> place = place_of_assertion(project, *trace)) {
       return *place;
     }
   }

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "traces/compose/project/project.h"
-#include "traces/fuzz/reports.h"
+#include "traces/runs/description.h"
 #include "traces/trace.h"
 
 namespace compose {
@@ -14,7 +14,7 @@ inline constexpr const char* kPayerMember = "payer";
 
 // `trace`: of the finding; may be null. Paths are relative to the working folder if they are below
 // it.
-fuzz::SourcePlace place_of_finding(const Project& project, const fuzz::FindingView& finding,
+runs::SourcePlace place_of_finding(const Project& project, const fuzz::Failure& finding,
                                    const traces::Trace* trace);
 
 }  // namespace compose

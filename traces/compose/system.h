@@ -9,19 +9,11 @@ namespace compose {
 
 class ComposeSystem final : public trial::SetupSystem {
  public:
-  // REQUIRES: `setup` has programs.
-  ComposeSystem(trial::Setup setup, const std::string& called_as);
+  // `file`: the first Compose file. REQUIRES: `setup` has programs.
+  ComposeSystem(trial::Setup setup, const std::string& file, const std::string& called_as);
 
-  std::string version_in_reports = {};  // of drawproof
-
-  traces::Trace read(const std::string& trace_file) const override;
-  std::string advice_for(const traces::Trace& trace) const override;
-  std::optional<std::string> tell_with_rows(const traces::Trace& trace,
-                                            const std::string& trace_file,
-                                            const RetellingWithRows& write) const override;
-  faults::Json rows_named_in(const traces::Trace& failure) const override;
-  fuzz::ReportContext context(const fuzz::Overview& overview) const override;
-  commands::FaultSpace fault_space(std::uint64_t seed) const override;
+  runs::Played play(const runs::Replay& replay) const override;
+  runs::FaultSpace fault_space(std::uint64_t seed) const override;
 };
 
 }  // namespace compose

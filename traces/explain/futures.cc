@@ -8,8 +8,8 @@
 
 namespace commands {
 
-std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
-                               const Search& search) {
+std::vector<Moment> futures_of(const runs::System& system, const traces::Trace& trace,
+                               std::int64_t count, const Search& search) {
   constexpr unsigned kFutures = 8;  // of one moment
   const std::int64_t last_s = trace.verdict.at_us / 1'000'000;
   // A start-up that seeds share has no other futures.

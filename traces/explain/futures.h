@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "traces/commands/budget.h"
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace commands {
 
@@ -21,9 +21,9 @@ struct Moment {
 
 // Tries futures from at most `count` moments up to the failure of the trace. Moments from which
 // none was tried within the budget are left out.
-std::vector<Moment> futures_of(const System& system, const traces::Trace& trace, std::int64_t count,
+std::vector<Moment> futures_of(const runs::System& system, const traces::Trace& trace, std::int64_t count,
                                const Search& search);
-inline std::vector<Moment> futures_of(const System& system, const traces::Trace& trace,
+inline std::vector<Moment> futures_of(const runs::System& system, const traces::Trace& trace,
                                       std::int64_t count, double budget_s) {
   return futures_of(system, trace, count, Search{budget_s});
 }

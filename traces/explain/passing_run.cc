@@ -31,7 +31,7 @@ std::optional<run_diff::Histories> histories_of(const faults::Json& failing,
 }  // namespace
 
 std::optional<PassingRun> nearest_passing_run(
-    const System& system, const traces::Trace& trace,
+    const runs::System& system, const traces::Trace& trace,
     const std::optional<std::vector<traces::Verdict>>& without) {
   if (!runs::is_failure(trace.verdict)) {
     return std::nullopt;
@@ -60,21 +60,23 @@ std::optional<PassingRun> nearest_passing_run(
   return PassingRun{.run = std::move(*run), .name = name};
 }
 
-std::optional<std::string> retold_with_histories(const System& system, const traces::Trace& trace,
+std::optional<std::string> retold_with_histories(const runs::System& system,
+                                                 const traces::Trace& trace,
                                                  const std::string& file,
                                                  const std::optional<PassingRun>& passing,
                                                  const RetellingWithHistories& write) {
-  const runs::System* const own = runs::as_own(system);
-  if (own != nullptr && own->has_rows && runs::is_failure(trace.verdict)) {
-    const auto write_with_rows = [&](Retold& retold, const faults::Json& history) {
-      return write(retold, histories_of(history, passing, own->rows_named_in(trace)));
+  if (runs::is_failure(trace.verdict)) {
+    const auto write_with_rows = [&](Retold& run) {
+      return write(run, histories_of(run.history, passing, run.failed_rows));
     };
-    const auto work = [&] { return own->tell_with_rows(trace, file, write_with_rows).value(); };
+    const auto work = [&] {
+      return tell(system, {.trace = trace, .reads_rows = true}, file, write_with_rows).value();
+    };
     if (std::optional<std::string> text = runs::answer_to({.work = work}, terminal::interrupted)) {
       return text;
     }
   }
-  return system.retold(trace, file, [&](Retold& retold) { return write(retold, std::nullopt); });
+  return retold(system, trace, file, [&](Retold& run) { return write(run, std::nullopt); });
 }
 
 void compare_with(const std::optional<PassingRun>& passing,

@@ -15,15 +15,16 @@ struct PassingRun {
 // Otherwise the run without any fault and order. `without`: the verdict without each fault; null:
 // not known. Null: that run fails too, or is the trace's own.
 std::optional<PassingRun> nearest_passing_run(
-    const System& system, const traces::Trace& trace,
+    const runs::System& system, const traces::Trace& trace,
     const std::optional<std::vector<traces::Verdict>>& without);
 
 using RetellingWithHistories =
     std::function<std::string(Retold&, const std::optional<run_diff::Histories>&)>;
 
-// As System::retold(), and reads the databases after each commit. `write` gets no histories if the
+// As retold(), and reads the databases after each commit. `write` gets no histories if the
 // run does not fail, changes no row, or has no database that can be read.
-std::optional<std::string> retold_with_histories(const System& system, const traces::Trace& trace,
+std::optional<std::string> retold_with_histories(const runs::System& system,
+                                                 const traces::Trace& trace,
                                                  const std::string& file,
                                                  const std::optional<PassingRun>& passing,
                                                  const RetellingWithHistories& write);

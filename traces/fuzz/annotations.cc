@@ -32,7 +32,7 @@ std::string annotations(const Overview& overview, const ReportContext& context) 
                                 (finding.explanation.empty() ? "" : "\n\n" + finding.explanation);
     lines += "::error title=" + property(title);
     if (context.place_of) {
-      const SourcePlace place = context.place_of(finding);
+      const runs::SourcePlace place = context.place_of(finding);
       lines += fmt::format(",file={},line={}", property(place.file), place.line);
     }
     lines += "::" + escaped(message) + "\n";

@@ -30,14 +30,6 @@ bool Evidence::tests_nothing() const {
          has_kind(gaps, traces::BlindSpot::Kind::no_write);
 }
 
-void Evidence::set_checks(const std::optional<std::vector<std::string>>& checks) {
-  using enum traces::BlindSpot::Kind;
-  checked = checks;
-  if (checked && checked->empty()) {
-    blind_spots.insert({.kind = no_check});
-  }
-}
-
 void Evidence::set_aimed(const aim::Coverage& coverage) {
   aimed = std::make_shared<aim::Coverage>(coverage);
   traces::add(blind_spots, coverage.blind_spots);

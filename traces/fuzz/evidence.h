@@ -31,8 +31,6 @@ struct Evidence {
   // Whether its gaps are such that no further run is worth making.
   bool tests_nothing() const;
 
-  // `checks`: of the system.
-  void set_checks(const std::optional<std::vector<std::string>>& checks);
   // Adds the blind spots of the search too.
   void set_aimed(const aim::Coverage& coverage);
   // Call this if all runs have held although they were to have faults. `faults`: that took effect.

@@ -53,14 +53,14 @@ std::uint64_t aimed_events_per_event_of_seeds(bool prefers_provider, std::uint64
 
 }  // namespace
 
-Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign,
+Fuzzer::Fuzzer(const FuzzerOptions& options, const runs::System& system, Campaign& campaign,
                Surroundings around)
     : options_(options),
       schedule_(seeds_of(options)),
       campaign_(campaign),
       around_(std::move(around)),
       started_us_(around_.clock()),
-      subject_(std::move(subject)) {
+      system_(system) {
   if (options.search != SearchMode::seeds) {
     Campaign::Searched before = campaign_.begin_search(std::string(to_string(options.search)));
     suspects_.assign(before.suspects.begin(), before.suspects.end());
@@ -69,12 +69,12 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign
     const bool is_aimed = options.search == SearchMode::aimed;
     const SearchMode mode = is_aimed ? SearchMode::guided : options.search;
     guide_.emplace(Guide::Options{mode, seed, schedule.repeat_percent, before.spent_us,
-                                  subject_.forks},
+                                  system_.about.forking == runs::Forking::branches},
                    std::move(before.corpora), std::move(before.earlier));
-    if (is_aimed && subject_.aiming) {
-      const std::uint64_t first_seed = subject_.aiming->is_beside_seeds ? schedule.seed_base : 1;
+    if (is_aimed && system_.about.aiming) {
+      const std::uint64_t first_seed = system_.about.aiming->is_beside_seeds ? schedule.seed_base : 1;
       rounds_ = std::make_shared<AimedRounds>(
-          *subject_.aiming,
+          *system_.about.aiming,
           AimedRounds::Options{
               .share = {.shard = schedule.shard, .shards = schedule.shards, .first_seed = first_seed},
               .recall = std::bind_front(&Campaign::seen_in_aimed_run, &campaign_)});
@@ -94,13 +94,14 @@ void Fuzzer::add_failed_run(const Result& result) {
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
 // others wait for the next campaign.
 void Fuzzer::run() {
-  runs::Queue queue(subject_, {.jobs = options_.pool.jobs,
+  runs::Queue queue(system_, {.jobs = options_.pool.jobs,
                                .hang_after_us = options_.pool.hang_after_us,
                                .keeps_order = false,
+                              .repeats = {.restart_program = true},
                                .interrupted = {},
                                .clock = around_.clock});
   const auto take_run = [this](const runs::Run& run) {
-    take(run.done);
+    take(run);
     if (run.done.first.task.aimed) {
       rounds_->learn(run);
     }
@@ -130,7 +131,7 @@ bool Fuzzer::may_aim() const {
     return false;
   }
   const std::optional<std::uint64_t> most = Schedule(options_.schedule).count();
-  if (subject_.aiming->is_beside_seeds) {
+  if (system_.about.aiming->is_beside_seeds) {
     return !time_is_over() && (!most || totals_.started < *most) &&
            aimed_events_ <= other_events_;
   }
@@ -182,7 +183,7 @@ std::optional<Task> Fuzzer::next() {
   if (std::optional<Task> aimed = next_aimed()) {
     return aimed;
   }
-  if (may_aim() && !subject_.aiming->is_beside_seeds) {
+  if (may_aim() && !system_.about.aiming->is_beside_seeds) {
     return std::nullopt;  // until the round has ended
   }
   if (has_suspects()) {
@@ -210,7 +211,8 @@ std::optional<Task> Fuzzer::next_seed() {
   return std::nullopt;
 }
 
-void Fuzzer::take(const Done& done) {
+void Fuzzer::take(const runs::Run& run) {
+  const Done& done = run.done;
   if (const std::optional<Result>& result = done.first.result) {
     traces::add(totals_.blind_spots, result->blind_spots);
     totals_.undecided_runs +=
@@ -219,7 +221,7 @@ void Fuzzer::take(const Done& done) {
   if (done.first.task.aimed) {
     count_aimed(done);
     if (done.complete()) {
-      campaign_.add_aimed_run(done.first.task, done.first.result ? done.first.result->more : "");
+      campaign_.add_aimed_run(done.first.task, run.seen ? to_text(*run.seen) : "");
     }
     return;
   }

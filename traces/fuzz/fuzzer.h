@@ -13,7 +13,7 @@
 
 #include "traces/fuzz/campaign.h"
 #include "traces/runs/done.h"
-#include "traces/runs/worker.h"
+#include "traces/runs/system.h"
 #include "traces/search/seeds/guide.h"
 #include "traces/search/seeds/schedule.h"
 
@@ -81,7 +81,9 @@ struct FuzzerOptions {
 
 class Fuzzer {
  public:
-  Fuzzer(const FuzzerOptions& options, Subject subject, Campaign& campaign, Surroundings around);
+  // Ownership: `system` and `campaign` outlive it.
+  Fuzzer(const FuzzerOptions& options, const runs::System& system, Campaign& campaign,
+         Surroundings around);
 
   // Records a run that has failed before the campaign began. Only its trace reproduces it.
   void add_failed_run(const Result& result);
@@ -102,7 +104,7 @@ class Fuzzer {
   void end_aiming();
   std::optional<Task> next();
   std::optional<Task> next_seed();
-  void take(const Done& done);
+  void take(const runs::Run& run);
   void complete(const RunRow& row);
   void count_events(const RunRow& row);
   void fail(const RunRow& row, const Failure& failure, const std::string& trace);
@@ -117,7 +119,7 @@ class Fuzzer {
   std::shared_ptr<AimedRounds> rounds_;  // null: the search is not aimed
   std::uint64_t aimed_events_ = 0;
   std::uint64_t other_events_ = 0;
-  const Subject subject_;
+  const runs::System& system_;
   Totals totals_;
   std::int64_t flushed_us_ = 0;
   std::optional<Guide> guide_;  // null: plain seeds

@@ -7,17 +7,13 @@
 #include <vector>
 
 #include "traces/fuzz/campaign_view.h"
+#include "traces/runs/description.h"
 
 namespace fuzz {
 
 struct Rule {
   std::string id;         // a property such as "S3", or the name of a Kind
   std::string statement;  // what must hold; empty: the id says it
-};
-
-struct SourcePlace {
-  std::string file;
-  std::uint32_t line = 1;
 };
 
 struct ReportContext {
@@ -35,7 +31,7 @@ struct ReportContext {
   bool has_case_per_finding = false;       // in JUnit, also if several break one rule
   std::vector<std::string> warnings = {};  // beside the blind spots of the overview
   // The place of a finding in the user's files, which replaces `source` and `line`. May be empty.
-  std::function<SourcePlace(const FindingView&)> place_of = {};
+  std::function<runs::SourcePlace(const FindingView&)> place_of = {};
 };
 
 // The id of the rule that a finding breaks: the violated property, or else the name of its kind.

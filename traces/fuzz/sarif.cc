@@ -32,7 +32,7 @@ Json location_of(const FindingView& finding, const ReportContext& context) {
   const auto [file, line] =
       context.place_of
           ? context.place_of(finding)
-          : SourcePlace{context.source.empty() ? finding.trace : context.source, context.line};
+          : runs::SourcePlace{context.source.empty() ? finding.trace : context.source, context.line};
   Json physical;
   if (folder.empty() && !file.empty()) {
     physical["artifactLocation"]["uri"] = (file.starts_with('/') ? "file://" : "") + uri_of(file);

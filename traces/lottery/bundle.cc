@@ -2,8 +2,12 @@
 
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/lottery/commands.h"
+#include "traces/lottery/lottery_system.h"
+#include "traces/lottery/prove/paths.h"
+#include "traces/lottery/prove_options.h"
 #include "traces/lottery/reference_pages.h"
-#include "traces/lottery/universe_subject.h"
+
+#include <CLI/CLI.hpp>
 
 namespace cli {
 namespace {
@@ -28,21 +32,24 @@ void add_operator_commands(CLI::App& program, Action& action) {
 }  // namespace
 
 std::shared_ptr<const commands::Bundled> bundled_lottery(const std::string& called_as) {
-  const std::shared_ptr<runs::System> system = lottery_system(called_as);
   const auto lottery = std::make_shared<commands::Bundled>();
-  lottery->prover = lottery_prover(*system);
-  lottery->choose = [system, prover = lottery->prover](const std::string& program) {
-    system->program = program;
-    return commands::Chosen{.system = system,
-                            .replay = std::bind_front(replay_and_print, std::cref(*system)),
-                            .prover = prover};
+  const auto bounds = std::make_shared<ProveOptions>();
+  lottery->choose = [bounds](const std::string& program) {
+    return commands::Chosen{.system = lottery_system(program),
+                            .show = show_replay,
+                            .plan_proofs = std::bind_front(&ProveOptions::plan, bounds)};
   };
-  lottery->add_run = [system](CLI::App& program, Action& action) {
-    add_run(program, system, action);
+  lottery->add_run = [called_as](CLI::App& program, Action& action) {
+    add_run(program, called_as, action);
+  };
+  lottery->about_proofs = kAboutProofs;
+  lottery->add_prove_options = std::bind_front(&ProveOptions::add_to, bounds);
+  lottery->replay_path = [](const std::string& file, const CLI::App& replay) {
+    return is_path_file(file) ? std::optional(replay_path(file, replay)) : std::nullopt;
   };
   lottery->add_simulation_commands = add_simulation_commands;
   lottery->add_operator_commands = add_operator_commands;
-  lottery->default_scenarios = system->scenarios;
+  lottery->default_scenarios = {kCampaignScenario};
   for (const auto& [name, text] : properties::shipped_scenarios()) {
     lottery->scenarios.emplace_back(name);
   }

@@ -1,5 +1,6 @@
 #include "traces/lottery/property_list.h"
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>

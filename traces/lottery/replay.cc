@@ -5,6 +5,8 @@
 #include <optional>
 
 #include "faults/nearest.h"
+#include "traces/commands/run/listing.h"
+#include "traces/commands/system_words.h"
 #include "traces/lottery/breakpoint.h"
 #include "traces/lottery/commands.h"
 #include "traces/commands/disks.h"
@@ -17,6 +19,7 @@
 #include "traces/lottery/waits.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/replay.h"
+#include "traces/runs/rerun.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
@@ -100,14 +103,14 @@ std::string waits_note(const ReplayOptions& options, const Replayed& replayed) {
                     follows_host ? std::set{options.follow} : std::set<std::string>(), kMost);
 }
 
-commands::Replayed replay(const commands::System& system, const ReplayOptions& options,
+commands::Replayed replay(const runs::System& system, const ReplayOptions& options,
                           const traces::Trace& trace) {
   const EventLogOptions what = log_options(options);
   std::optional<commands::BreakAt> break_at;
   if (!options.break_at.empty()) {
     break_at = commands::parse_break(options.break_at, "--break");
   }
-  RunOptions run = recipe_of(trace, options.file, system.program);
+  RunOptions run = recipe_of(trace, options.file, system.about.program);
   run.json = options.json;
   run.trace_changes = options.changes;
   if (!options.json) {
@@ -121,7 +124,7 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
   }
   commands::Replayed result{outcome_of(replayed.report.verdict), compare(trace, replayed.report),
                             {}, {}, replayed.stopped, replayed.unmatched};
-  result.notes = commands::stop_notes(system.program, options.file, options, replayed.met,
+  result.notes = commands::stop_notes(system.about.program, options.file, options, replayed.met,
                                       replayed.disks);
   if (!options.disks.empty()) {
     result.notes.back() +=
@@ -132,7 +135,7 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
     result.notes.insert(result.notes.begin(), commands::note_line("See it fail", text));
   }
   traces::Comparison compared = result.compared;
-  compared.text += compared.same ? "" : origin_of(trace);
+  compared.text += compared.same ? "" : commands::origin_of(system.about, trace);
   result.report = [=, &system, wall_s = clock.elapsed_s()](const std::vector<std::string>& notes) {
     if (options.json) {
       print_line(commands::end_json(traces::microseconds(replayed.report.end),
@@ -152,7 +155,7 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
     if (!replayed.stopped && replayed.report.whole &&
         replayed.report.verdict != properties::Verdict::holds) {
       const traces::Trace made = trace_of(run.recipe(run.seed), replayed.report);
-      traces::say("\n{}", explained(system, made, options.changes.empty() ? options.file : ""));
+      traces::say("\n{}", commands::explained(system, made, options.changes.empty() ? options.file : ""));
     }
   };
   return result;
@@ -160,9 +163,16 @@ commands::Replayed replay(const commands::System& system, const ReplayOptions& o
 
 }  // namespace
 
-commands::Replayed replay_and_print(const commands::System& system, const traces::Trace& trace,
-                                    const std::string& file, const commands::Shown& shown) {
-  return replay(system, {shown, file}, trace);
+commands::Replayed show_replay(const runs::System& system, const commands::Showing& showing) {
+  ReplayOptions options{showing.shown, showing.file};
+  if (!options.quiet && (options.calls || options.filters_calls())) {
+    const auto list = [&](const story::Retold& run) {
+      return commands::listing_of(run.story, options, run.story.end_us);
+    };
+    traces::say("{}", commands::tell(system, {.trace = *showing.trace}, options.file, list).value_or(""));
+    options.quiet = true;
+  }
+  return replay(system, options, *showing.trace);
 }
 
 }  // namespace cli

@@ -10,6 +10,7 @@
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
 #include "traces/commands/replay.h"
+#include "traces/commands/system_words.h"
 #include "traces/conclusion.h"
 #include "traces/lottery/curves.h"
 #include "traces/lottery/exit_code.h"
@@ -206,21 +207,6 @@ traces::Conclusion conclusion_of(const Report& report, const RunFigures& figures
                         figures.blind_spots);
 }
 
-void print_probes(const properties::ProbeCounts& counts, bool verbose) {
-  const std::vector<std::string> never = properties::never_reached(counts);
-  traces::say("Probes         {} of {} rare situations reached\n", counts.size() - never.size(),
-              counts.size());
-  if (verbose && !never.empty()) {
-    const std::string names = fmt::format("{}", fmt::join(never, " "));
-    traces::say("Never reached  {}\n", terminal::wrapped(names, terminal::paper_width(), 15, 15));
-  }
-}
-
-void print_holding(std::size_t holding, std::size_t open) {
-  traces::say("Properties     {} hold{} (--verbose lists them)\n", holding,
-              open == 0 ? "" : fmt::format(", {} had nothing to judge", open));
-}
-
 void print_properties(const Report& report, bool verbose) {
   std::size_t holding = 0;
   std::size_t open = 0;
@@ -239,7 +225,8 @@ void print_properties(const Report& report, bool verbose) {
     traces::say("What went wrong first may have caused the rest.\n");
   }
   if (!verbose) {
-    print_holding(holding, open);
+    traces::say("Properties     {} hold{} (--verbose lists them)\n", holding,
+                open == 0 ? "" : fmt::format(", {} had nothing to judge", open));
   }
   for (const auto& abort : report.aborts) {
     traces::say("  ABORT at {:.3f} s on {}: {}\n", seconds(abort.at), abort.host, abort.what);
@@ -282,7 +269,8 @@ void print_report(const RunOptions& options, const Report& report, const RunFigu
   print_curves(report);
   print_phones(report);
   print_traffic(report, figures);
-  print_probes(report.probes, false);
+  traces::say("{}", commands::row_of_probes(properties::never_reached(properties::no_probes()),
+                                            {report.probes.begin(), report.probes.end()}));
   print_properties(report, options.verbose);
   traces::say("\nDigest         {}{}\n", hex(report.digest),
               figures.repeated && figures.divergence.empty() ? ", the same in a second run" : "");

@@ -22,10 +22,6 @@ struct RunFigures {
 
 traces::Conclusion conclusion_of(const properties::Report& report, const RunFigures& figures);
 
-// How many rare situations were reached; if `verbose`, also which were not.
-void print_probes(const properties::ProbeCounts& counts, bool verbose);
-// One line for the properties that are not violated. `open`: those that had nothing to judge.
-void print_holding(std::size_t holding, std::size_t open);
 // What is violated, with the first findings; the rest only if `verbose`.
 void print_properties(const properties::Report& report, bool verbose);
 // Purchases, what the bank did, and the draws.

@@ -1,18 +1,29 @@
-// `drawproof run`: the options that only the lottery has.
+// `drawproof run`: the options that only the lottery has, and its sweep.
+#include <CLI/CLI.hpp>
 #include <memory>
 #include <string>
 
+#include "properties/universe/probes.h"
 #include "properties/universe/scenario.h"
 #include "properties/universe/shipped_scenarios.h"
 #include "traces/commands/budget.h"
 #include "traces/commands/run/run.h"
+#include "traces/commands/run/run_sweep.h"
 #include "traces/lottery/commands.h"
-#include "traces/lottery/lottery_runner.h"
+#include "traces/lottery/lottery_system.h"
+#include "traces/lottery/one_run.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
 
 namespace cli {
 namespace {
+
+struct LotteryOptions {
+  std::string scenario = "deadline_rush";
+  std::string quota_file;
+  std::string save_draws;  // a file for the public records of the draws; empty: none
+  bool lists_scenarios = false;
+};
 
 // In lines that fit beside the names of the options.
 std::string scenario_help() {
@@ -56,8 +67,8 @@ void add_lottery_options(CLI::App& run, LotteryOptions& own, commands::RunOption
   run.add_option("--save-draws", own.save_draws,
                  "Write the public records of the draws to this file, for `verify-draw`")
       ->excludes("--seeds");
-  run.add_flag("--verbose", own.verbose,
-               "Print every property that holds, and every coverage probe that never fired");
+  run.add_flag("--verbose", options.is_verbose,
+               "Print every property of --seed, or every coverage probe that a sweep never reached");
   run.get_option("--explain")->description(
       std::string("How much to shrink a run that fails, before the report says why;\n"
                   "0: do not explain failures.") +
@@ -69,10 +80,69 @@ void add_lottery_options(CLI::App& run, LotteryOptions& own, commands::RunOption
   }
 }
 
+RunOptions read_runs(const std::string& called_as, const LotteryOptions& own,
+                     const commands::RunOptions& options) {
+  RunOptions runs;
+  runs.program = called_as;
+  runs.scenario_name = own.scenario;
+  runs.plan_file = options.plan_file;
+  runs.workload_file = options.workload_file;
+  runs.no_faults = options.has_no_faults;
+  runs.json = options.shown.json;
+  runs.repeat_check = options.repeats_all;
+  runs.verbose = options.is_verbose;
+  if (options.seeds.empty()) {
+    runs.seed = commands::natural(options.seed, "--seed");
+  } else {
+    runs.range = parse_range(options.seeds, "--seeds");
+  }
+  runs.read_files();
+  return runs;
+}
+
+std::vector<std::string> missed_probes(const properties::ProbeQuota& quota, const commands::Swept& swept) {
+  properties::ProbeCounts hits = properties::no_probes();
+  properties::add(hits, swept.hits);
+  std::vector<std::string> sentences;
+  for (const properties::MissedProbe& probe : properties::missed(quota, hits, swept.seeds)) {
+    sentences.push_back(fmt::format("{}: reached {} times of at least {}", probe.name, probe.reached,
+                                    probe.at_least));
+  }
+  return sentences;
+}
+
+int sweep(const RunOptions& runs, const LotteryOptions& own, commands::RunOptions options) {
+  const std::shared_ptr<const runs::System> system = lottery_system(runs.program, {runs});
+  commands::SweptSystem tested{.system = *system, .seeds = *system, .plan = runs.plan};
+  if (!own.quota_file.empty()) {
+    tested.missed = std::bind_front(
+        missed_probes, properties::probe_quota(faults::read_json_file(own.quota_file),
+                                               own.quota_file, runs.scenario.name));
+  }
+  if (options.budget == "0") {
+    options.findings.clear();
+  }
+  return commands::run_sweep(tested, options);
+}
+
+int run_lottery(const std::string& called_as, const LotteryOptions& own,
+                const commands::RunOptions& options) {
+  commands::check_run_options(options);
+  commands::set_hang_limit(options);
+  const RunOptions runs = read_runs(called_as, own, options);
+  if (options.prints_recipe()) {
+    traces::Trace recipe;
+    recipe.scenario = to_json(runs.scenario);
+    recipe.plan = runs.plan_for(runs.seed);
+    recipe.workload = to_json(runs.workload_for(runs.seed));
+    return commands::print_recipe(recipe, options);
+  }
+  return runs.range ? sweep(runs, own, options) : run_one_seed(runs, options, own.save_draws);
+}
+
 }  // namespace
 
-void add_run(CLI::App& program, const std::shared_ptr<const commands::System>& system,
-             Action& action) {
+void add_run(CLI::App& program, const std::string& called_as, Action& action) {
   const auto own = std::make_shared<LotteryOptions>();
   const auto options = std::make_shared<commands::RunOptions>();
   options->seed = "1";
@@ -84,7 +154,7 @@ void add_run(CLI::App& program, const std::shared_ptr<const commands::System>& s
       "Run the lottery in a simulated universe and check every property. One seed gives one\n"
       "universe. A sweep (--seeds) runs many seeds and prints one summary");
   add_lottery_options(run, *own, *options);
-  commands::when_chosen(run, action, [system, own, options] {
+  commands::when_chosen(run, action, [called_as, own, options] {
     if (own->lists_scenarios) {
       list_scenarios(options->shown.json);
       return int{kHolds};
@@ -92,8 +162,7 @@ void add_run(CLI::App& program, const std::shared_ptr<const commands::System>& s
     if (!options->seeds.empty()) {
       options->seed.clear();
     }
-    const auto runner = std::bind_front(lottery_runner, std::cref(*system), std::cref(*own));
-    return commands::run_seeds({.system = system, .runner = runner}, *options);
+    return run_lottery(called_as, *own, *options);
   });
 }
 

@@ -1,5 +1,6 @@
 // `drawproof sites` lists the servers of a scenario: who exists, where, and what may happen to
 // each.
+#include <CLI/CLI.hpp>
 #include <memory>
 
 #include "properties/universe/folder_mishaps.h"

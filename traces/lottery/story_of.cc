@@ -6,6 +6,7 @@
 #include "traces/lottery/trail/note_taker.h"
 #include "traces/lottery/trail/trail.h"
 #include "traces/lottery/waits.h"
+#include "traces/story/retold.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -23,7 +24,6 @@ story::Recipe told(const RunOptions& run, const traces::Trace& trace,
   recipe.digest = traces::hex(report.digest);
   recipe.outcome = traces::to_string(outcome_of(report.verdict));
   recipe.note = trace.note;
-  recipe.reproduce = run.reproduce(run.seed);
   recipe.faults = trace.plan.faults.size();
   recipe.is_branch = std::ranges::any_of(trace.tape, simnet::Tape::is_reseed);
   return recipe;
@@ -31,9 +31,8 @@ story::Recipe told(const RunOptions& run, const traces::Trace& trace,
 
 }  // namespace
 
-std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
-                                         const std::string& called_as) {
-  const RunOptions run = recipe_of(trace, trace_file, called_as);
+runs::Played told_run_of(const traces::Trace& trace) {
+  const RunOptions run = recipe_of(trace, "trace", "");
   std::optional<trail::NoteTaker> collector;
   const auto played = [&](bool reads_all_rows) {
     const auto collect = [&](properties::Universe& universe) {
@@ -47,12 +46,10 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
     report = played(false);
   }
   if (!report.whole) {
-    return std::nullopt;
+    return {.trace = trace};
   }
-  const traces::Comparison compared = compare(trace, report);
-  commands::Retold retold{
-      collector->finish(report, told(run, trace, report)), compared.same ? "" : compared.text,
-      std::bind_front(waits_text, report.waits), trace_of(run.recipe(run.seed), report)};
+  story::Retold retold{.story = collector->finish(report, told(run, trace, report)),
+                       .waits = std::bind_front(waits_text, report.waits)};
   retold.trail_to = [notes = collector->notes()](const story::Story& story,
                                                  const story::Violation& violation) {
     return trail::trail_to(story, notes, violation);
@@ -60,7 +57,9 @@ std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::
   Curves curves = curves_of(report);
   retold.story.curves = std::move(curves.curves);
   retold.story.slice_s = curves.slice_s;
-  return retold;
+  return {.trace = trace_of(run.recipe(run.seed), report),
+          .compared = compare(trace, report),
+          .retold = std::make_shared<story::Retold>(std::move(retold))};
 }
 
 }  // namespace cli

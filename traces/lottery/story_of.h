@@ -4,14 +4,12 @@
 #include <optional>
 #include <string>
 
-#include "traces/commands/system.h"
+#include "traces/runs/played.h"
 
 namespace cli {
 
-// Shows its progress on a terminal. `trace_file`: for messages and command lines. Null: the user
-// interrupted the run. Errors: faults::InputError.
-std::optional<commands::Retold> story_of(const traces::Trace& trace, const std::string& trace_file,
-                                         const std::string& called_as);
+// For runs::Replay::tells. Shows its progress on a terminal. Errors: faults::InputError.
+runs::Played told_run_of(const traces::Trace& trace);
 
 // Smaller recipes to try, the smallest first. `recipe`: the JSON of the trace, with its workload.
 std::vector<faults::Json> guesses_of(const traces::Trace& trace, const faults::Json& recipe);

@@ -7,6 +7,7 @@
 #include "system/rpc/parse.h"
 #include "traces/lottery/story_of.h"
 #include "traces/runs/processes/workers.h"
+#include "traces/story/retold.h"
 #include "traces/terminal/interrupt.h"
 
 namespace cli {
@@ -41,7 +42,7 @@ std::string suspects_in(const story::Story& story, const std::string& property) 
 
 std::vector<Json> guesses_of(const traces::Trace& trace, const Json& recipe) {
   const auto tell = [&] {
-    const auto retold = story_of(trace, "trace", "drawproof");
+    const auto retold = told_run_of(trace).retold;
     return retold ? suspects_in(retold->story, trace.verdict.property) : "null";
   };
   const Json suspects = rpc::parse(runs::answer_to({.work = tell}, terminal::interrupted).value_or("null"));

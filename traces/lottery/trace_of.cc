@@ -99,18 +99,6 @@ RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
   return run;
 }
 
-std::string origin_of(const traces::Trace& trace) {
-  std::string text = trace.note.empty() ? "" : "; its note says: " + trace.note;
-  if (const std::string command = demo_of(trace); !command.empty()) {
-    text += ", which this program does not have (`" + command + "` shows it)";
-  }
-  if (trace.made_by.commit != commit()) {
-    text += "; it was made by " + to_string(trace.made_by) + ", this is " +
-            to_string(traces::MadeBy{version(), commit()});
-  }
-  return text;
-}
-
 std::string trace_file_name(const std::string& what, std::uint64_t seed) {
   return what + "-seed-" + std::to_string(seed) + ".json";
 }

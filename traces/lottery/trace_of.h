@@ -26,10 +26,6 @@ traces::Trace trace_of(const Recipe& recipe, const properties::Report& report);
 RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
                      const std::string& called_as);
 
-// Who made the trace, as a clause: what its note says, and whether other sources did. Empty: this
-// very program, and there is no note.
-std::string origin_of(const traces::Trace& trace);
-
 // Such as "S3-seed-17.json". `what` is the violated property, or how else the run ended.
 std::string trace_file_name(const std::string& what, std::uint64_t seed);
 

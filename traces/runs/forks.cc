@@ -13,7 +13,7 @@
 
 #include "faults/nemesis.h"
 #include "traces/runs/processes/snapshot.h"
-#include "traces/runs/worker.h"
+#include "traces/runs/processes/worker_process.h"
 
 namespace fuzz {
 namespace {
@@ -55,7 +55,7 @@ void Forks::before_event(const traces::LiveRun& run, simnet::Time next) {
     fork(run);
     if (number() == task_.forks.size()) {
       traces::discard_snapshot(run.world);
-      answer_now(all_);
+      runs::answer_and_exit([&] { return to_text(all_); });
     }
   }
 }

@@ -1,8 +1,6 @@
 #include "traces/runs/queue.h"
 
 #include "traces/runs/replay_job.h"
-#include "traces/runs/seed_job.h"
-#include "traces/runs/subject.h"
 
 namespace runs {
 namespace {
@@ -13,31 +11,13 @@ Workers::Options options_of_workers(const Queue::Options& options) {
           .processor_us = options.processor_us};
 }
 
-fuzz::Subject subject_for_seeds(const commands::System& system, const Queue::Options& options) {
-  const System* const own = as_own(system);
-  return own == nullptr ? fuzz::Subject()
-                        : subject_of(borrowed(*own), options.repeats_from_second_0);
-}
-
 }  // namespace
 
-Queue::Queue(const commands::System& system, Options options)
-    : system_(&system),
-      subject_(subject_for_seeds(system, options)),
+Queue::Queue(const System& system, Options options)
+    : system_(system),
       options_(std::move(options)),
+      seed_jobs_(system, options_.repeats),
       workers_(options_of_workers(options_)) {}
-
-Queue::Queue(fuzz::Subject subject, Options options)
-    : subject_(std::move(subject)),
-      options_(std::move(options)),
-      workers_(options_of_workers(options_)) {}
-
-Queue::~Queue() {
-  workers_.stop();
-  if (subject_.finish) {
-    subject_.finish();
-  }
-}
 
 bool Queue::run(const Next& next, const Take& take, const std::function<bool()>& go_on) {
   const auto goes_on = [&] {
@@ -92,12 +72,12 @@ void Queue::start_recipes(const Next& next) {
   }
 }
 
-Job Queue::job_of(const Recipe& recipe) const {
+Job Queue::job_of(const Recipe& recipe) {
   if (const auto* const task = std::get_if<fuzz::Task>(&recipe)) {
-    return job_for(subject_, *task);
+    return seed_jobs_.job_for(*task);
   }
   if (const auto* const replay = std::get_if<Replay>(&recipe)) {
-    return job_for(*system_, *replay);
+    return job_for(system_, *replay);
   }
   return job_for(std::get<Batch>(recipe));
 }
@@ -114,15 +94,10 @@ void Queue::note_end(EndedJob job) {
   }
   fuzz::Task second = *task;
   second.second = true;
-  if (std::exchange(slot.has_ended, true)) {
-    run.done.second = ending_of(second, std::move(job));
-  } else {
-    run.done.first = ending_of(*task, std::move(job));
-    run.seen = seen_in(subject_, run.done.first);
-  }
+  seed_jobs_.read_answer(std::exchange(slot.has_ended, true) ? second : *task, std::move(job), run);
   slot.is_due = run.done.complete();
   if (!slot.is_due) {
-    start(run.number, job_for(subject_, second));
+    start(run.number, seed_jobs_.job_for(second));
   }
 }
 
@@ -141,7 +116,7 @@ bool Queue::hand_over(const Take& take) {
   return true;
 }
 
-std::optional<Run> run_one(const commands::System& system, Replay replay) {
+std::optional<Run> run_one(const runs::System& system, Replay replay) {
   Queue queue(
       system,
       {.jobs = 1, .interrupted = replay.how.heeds_interrupts ? terminal::interrupted : nullptr});

@@ -5,10 +5,9 @@
 
 #include <map>
 
-#include "traces/commands/system.h"
 #include "traces/runs/processes/workers.h"
-#include "traces/runs/recipe.h"
-#include "traces/runs/worker.h"
+#include "traces/runs/seed_job.h"
+#include "traces/runs/system.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 
@@ -21,7 +20,7 @@ class Queue {
     std::int64_t hang_after_us = 0;  // 0: hang_limit()
     // False: each result comes as soon as it is there, so that a slow run holds up no other.
     bool keeps_order = true;
-    bool repeats_from_second_0 = false;  // no second run of a task resumes from a snapshot
+    Repeats repeats = {};
     std::function<bool()> interrupted = terminal::interrupted;  // may be empty
     std::function<std::int64_t()> clock = terminal::monotonic_us;
     std::function<std::int64_t(pid_t)> processor_us = terminal::processor_us;
@@ -31,12 +30,9 @@ class Queue {
   // False ends the queue.
   using Take = std::function<bool(Run&)>;
 
-  // Ownership: `system` outlives it. If that is no runs::System, it plays only plain Replays and
-  // Batches.
-  Queue(const commands::System& system, Options options);
-  // It plays only tasks.
-  Queue(fuzz::Subject subject, Options options);
-  ~Queue();
+  // Ownership: `system` outlives it.
+  Queue(const System& system, Options options);
+  ~Queue() = default;
   Queue(const Queue&) = delete;
   Queue& operator=(const Queue&) = delete;
 
@@ -57,20 +53,20 @@ class Queue {
 
   void start(std::uint64_t number, Job job);
   void start_recipes(const Next& next);
-  Job job_of(const Recipe& recipe) const;
+  Job job_of(const Recipe& recipe);
   void note_end(EndedJob job);
   bool hand_over(const Take& take);
 
-  const commands::System* system_ = nullptr;
-  const fuzz::Subject subject_;
+  const System& system_;
   const Options options_;
+  SeedJobs seed_jobs_;
   std::map<std::uint64_t, Slot> slots_;     // by Run::number, until they are taken
   std::map<JobId, std::uint64_t> numbers_;  // of the jobs that are under way
   std::uint64_t next_number_ = 0;
-  Workers workers_;
+  Workers workers_;  // the last member, so that they end before their snapshots
 };
 
 // A queue for a single recipe. Null: the user has interrupted it (RunHow::heeds_interrupts).
-std::optional<Run> run_one(const commands::System& system, Replay replay);
+std::optional<Run> run_one(const runs::System& system, Replay replay);
 
 }  // namespace runs

@@ -8,10 +8,10 @@
 #include <variant>
 #include <vector>
 
+#include "traces/live_run.h"
 #include "traces/runs/done.h"
 #include "traces/search/aimed/targets.h"
 #include "traces/search/orders/record.h"
-#include "traces/shrink/shrinking.h"
 
 namespace fuzz {
 
@@ -33,7 +33,9 @@ struct Replay {
   traces::RunHow how = {};
   std::shared_ptr<const aim::Targets> watched = {};  // null: nobody asks for its call sites
   std::optional<orders::Steering> steering = {};     // for a trace with an order
-  bool tells = false;                                // it makes a story
+  bool tells = false;                                // it makes an event log
+  bool reads_rows = false;  // with `tells`: also the rows after each commit, if it has databases
+  bool records = false;     // every event of the simulator, to find where two runs differ
   bool drops_trace_that_holds = false;
 };
 

@@ -58,7 +58,7 @@ BatchReport batch_report_in(const Json& json) {
 }
 
 // Null: there is none, or one of its faults does not fit its call.
-std::optional<traces::Trace> trace_in(const commands::System& system, const std::string& text) {
+std::optional<traces::Trace> trace_in(const runs::System& system, const std::string& text) {
   try {
     return text.empty() ? std::nullopt : std::optional(system.parse(text));
   } catch (const faults::InputError&) {
@@ -68,19 +68,12 @@ std::optional<traces::Trace> trace_in(const commands::System& system, const std:
 
 }  // namespace
 
-Job job_for(const commands::System& system, const Replay& replay) {
+Job job_for(const System& system, const Replay& replay) {
   if (replay.watched || replay.steering) {
-    const auto& own = dynamic_cast<const System&>(system);
-    return {.work = [&own, &replay] { return answer_of_watched_run(own, replay); },
+    return {.work = [&system, &replay] { return answer_of_watched_run(system, replay); },
             .is_isolated = true};
   }
-  std::function<std::string()> work = [] { return std::string(); };
-  try {
-    work = system.run_of(replay.trace, replay.how);
-  } catch (const faults::InputError&) {
-    // A released system may refuse the recipe here already. Its run then has no trace.
-  }
-  return {.work = [work = std::move(work)] {
+  return {.work = [work = run_of(system, replay.trace, replay.how)] {
     fuzz::Result result;
     result.trace = work();
     return answer_with(result);
@@ -94,14 +87,15 @@ Job job_for(const Batch& batch) {
           .hang_after_us = batch.watches_its_runs ? kNever_us : 0};
 }
 
-void read_answer(const commands::System* system, EndedJob job, Run& run) {
+void read_answer(const System& system, EndedJob job, Run& run) {
   Json rest;
+  std::optional<fuzz::Result> answered;
   if (job.answer) {
     const std::size_t end = job.answer->find('\n');
     rest = Json::parse(job.answer->substr(end + 1));
-    job.answer->resize(end);
+    answered = fuzz::result_from_text(job.answer->substr(0, end));
   }
-  run.done.first = ending_of({}, std::move(job));
+  run.done.first = ending_of({}, std::move(answered), std::move(job));
   if (!run.done.first.result) {
     return;
   }
@@ -111,7 +105,7 @@ void read_answer(const commands::System* system, EndedJob job, Run& run) {
     return;
   }
   fuzz::Result& result = *run.done.first.result;
-  run.trace = trace_in(*system, std::exchange(result.trace, {}));
+  run.trace = trace_in(system, std::exchange(result.trace, {}));
   if (run.trace) {
     result.outcome = run.trace->verdict.outcome;
   }

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "traces/commands/words.h"
 #include "traces/runs/processes/workers.h"
-#include "traces/runs/system.h"
 #include "traces/story/call_rows.h"
 #include "traces/story/json.h"
 #include "traces/story/words.h"
@@ -44,7 +44,7 @@ auto lists_of(story::Story& it, std::vector<story::CallRow>& calls) {
 
 enum class Detail : std::uint8_t { events, calls, rows };  // each includes those before it
 
-std::string packed(Detail detail, Retold& retold, const faults::Json& history) {
+std::string packed(Detail detail, Retold& retold) {
   std::map<std::size_t, std::string> printed;
   for (std::size_t i = 0; i < retold.story.events.size(); ++i) {
     if (const std::optional<std::string>& line = retold.story.events[i].printed) {
@@ -59,9 +59,9 @@ std::string packed(Detail detail, Retold& retold, const faults::Json& history) {
   for (const story::Race::Row& row : retold.story.race.rows) {
     racers.insert(row.column);
   }
-  faults::Json json =
-      faults::Json::array({traces::to_json(retold.trace), retold.warning, retold.story.end_us,
-                           printed, racers, retold.outcomes, json_of(retold.blind_spots), history});
+  faults::Json json = faults::Json::array({traces::to_json(retold.trace), retold.warning,
+                                           retold.story.end_us, printed, racers, retold.outcomes,
+                                           json_of(retold.blind_spots), retold.history});
   const auto add = [&](auto& things) {
     faults::Json& list = json.emplace_back(faults::Json::array());
     for (auto& thing : things) {
@@ -72,8 +72,8 @@ std::string packed(Detail detail, Retold& retold, const faults::Json& history) {
   return story::dumped(json);
 }
 
-Rerun unpacked(const System& system, const faults::Json& json) {
-  Rerun run{traces::trace_from_json(json.at(0), "trace", system.reader), {}, json.at(1)};
+Rerun unpacked(const runs::System& system, const faults::Json& json) {
+  Rerun run{traces::trace_from_json(json.at(0), "trace", system.about.reader), {}, json.at(1)};
   run.story.end_us = json.at(2);
   json.at(4).get_to(run.racers);
   const auto calls = std::make_shared<std::vector<story::CallRow>>();
@@ -93,20 +93,16 @@ Rerun unpacked(const System& system, const faults::Json& json) {
     run.story.events.at(index).printed = std::move(line);
   }
   run.calls = calls;
-  run.story.narration = system.narration();
+  run.story.narration = narration_of(system);
   return run;
 }
 
-std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace, Detail detail) {
+std::optional<Rerun> run_apart(const runs::System& system, const traces::Trace& trace,
+                               Detail detail) {
   // The run is made in the worker itself, so that it is made again if it is killed from outside.
   const auto work = [&] {
-    const runs::System* const own = runs::as_own(system);
-    if (own != nullptr && detail == Detail::rows) {
-      return own->tell_with_rows(trace, "trace", std::bind_front(packed, detail)).value_or("");
-    }
-    const Retelling write = [detail](Retold& retold) { return packed(detail, retold, {}); };
-    return (own == nullptr ? system.retold(trace, "trace", write)
-                           : own->tell(trace, "trace", write))
+    return tell(system, {.trace = trace, .reads_rows = detail == Detail::rows}, "trace",
+                std::bind_front(packed, detail))
         .value_or("");
   };
   const std::string text = runs::answer_to({.work = work}, terminal::interrupted).value_or("");
@@ -120,18 +116,42 @@ std::optional<Rerun> run_apart(const System& system, const traces::Trace& trace,
 
 }  // namespace
 
-std::optional<Rerun> rerun(const System& system, const traces::Trace& trace) {
+std::optional<std::string> tell(const runs::System& system, runs::Replay replay,
+                                const std::string& file, const Retelling& write) {
+  replay.tells = true;
+  replay.how.heeds_interrupts = false;
+  runs::Played played = system.play(replay);
+  if (!played.retold) {
+    return std::nullopt;
+  }
+  Retold& run = *played.retold;
+  run.warning = played.compared.same ? "" : played.compared.text;
+  run.trace = std::move(played.trace);
+  run.outcomes = std::move(played.outcomes);
+  run.blind_spots = std::move(played.blind_spots);
+  run.story.recipe.reproduce = quoted(system.about.program) + " replay " + quoted(file);
+  return write(run);
+}
+
+std::optional<std::string> retold(const runs::System& system, const traces::Trace& trace,
+                                  const std::string& file, const Retelling& write) {
+  return traces::Apart([&] { return tell(system, {.trace = trace}, file, write).value(); }).wait();
+}
+
+story::Narration narration_of(const runs::System& system) {
+  return system.about.narration ? *system.about.narration : story::Narration();
+}
+
+std::optional<Rerun> rerun(const runs::System& system, const traces::Trace& trace) {
   return run_apart(system, trace, Detail::events);
 }
 
-std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace) {
+std::optional<Rerun> rerun_with_calls(const runs::System& system, const traces::Trace& trace) {
   return run_apart(system, trace, Detail::calls);
 }
 
-std::optional<Rerun> rerun_with_rows(const System& system, const traces::Trace& trace) {
-  const runs::System* const own = runs::as_own(system);
-  std::optional<Rerun> run =
-      own != nullptr && own->has_rows ? run_apart(system, trace, Detail::rows) : std::nullopt;
+std::optional<Rerun> rerun_with_rows(const runs::System& system, const traces::Trace& trace) {
+  std::optional<Rerun> run = run_apart(system, trace, Detail::rows);
   return run ? std::move(run) : rerun_with_calls(system, trace);
 }
 

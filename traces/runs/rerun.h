@@ -5,13 +5,27 @@
 #include <set>
 #include <string>
 
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
+#include "traces/story/retold.h"
 
 namespace story {
 struct CallRow;
 }
 
 namespace commands {
+
+using story::Retold;
+using Retelling = std::function<std::string(Retold&)>;
+
+// Runs the trace again in this process, and returns what `write` makes of that. Null: it was
+// interrupted. `file`: that of the trace, for command lines.
+std::optional<std::string> tell(const runs::System& system, runs::Replay replay,
+                                const std::string& file, const Retelling& write);
+// The same in another process. Null: the run has died, or was interrupted.
+std::optional<std::string> retold(const runs::System& system, const traces::Trace& trace,
+                                  const std::string& file, const Retelling& write);
+
+story::Narration narration_of(const runs::System& system);
 
 struct Rerun {
   traces::Trace trace;  // with the verdict of this run
@@ -21,14 +35,14 @@ struct Rerun {
   std::set<std::size_t> racers = {};           // the columns of Story::race that have a row
   std::vector<faults::Outcome> outcomes = {};  // see Retold
   traces::BlindSpots blind_spots = {};
-  faults::Json history = {};  // as for runs::System::tell_with_rows(); null unless it is asked for
+  faults::Json history = {};  // see Retold; null unless it is asked for
 };
 
 // Null: the run died, hung or was interrupted, or the trace is not for this program.
-std::optional<Rerun> rerun(const System& system, const traces::Trace& trace);
-std::optional<Rerun> rerun_with_calls(const System& system, const traces::Trace& trace);
+std::optional<Rerun> rerun(const runs::System& system, const traces::Trace& trace);
+std::optional<Rerun> rerun_with_calls(const runs::System& system, const traces::Trace& trace);
 // With its calls, and with its history if the system has rows and their reading succeeds.
-std::optional<Rerun> rerun_with_rows(const System& system, const traces::Trace& trace);
+std::optional<Rerun> rerun_with_rows(const runs::System& system, const traces::Trace& trace);
 
 // Such as "holds" or "safety_violated S3 at 12.346 s: ...".
 std::string verdict_text(const traces::Verdict& verdict);

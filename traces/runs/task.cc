@@ -21,7 +21,6 @@ void for_plain_members(auto& result, const auto& visit) {
   visit("faults", result.faults);
   visit("probes", result.probes);
   visit("trace", result.trace);
-  visit("more", result.more);
   visit("idle", result.idle);
 }
 

@@ -32,10 +32,10 @@ struct Task {
   // and later than those of `branch`.
   std::vector<Point> forks = {};
   std::int64_t forks_last_ms = 0;  // 0: they run to their end
-  // Of a run of the aimed search, in place of the faults that the seed draws. Result::more then has
+  // Of a run of the aimed search, in place of the faults that the seed draws. The run then reports
   // its call sites (aim::Seen), and `branch` only tells it from other runs of the seed.
   std::optional<faults::Plan> aimed = std::nullopt;
-  std::size_t scene = 0;            // of such a run: its index in Subject::aiming
+  std::size_t scene = 0;            // of such a run: its index in Description::aiming
   std::int64_t aimed_until_ms = 0;  // the time for the faults of such a run ends no earlier
   bool operator==(const Task&) const = default;
 };
@@ -53,7 +53,6 @@ struct Result {
   Counts probes;                                // how often each was reached, by name
   std::vector<traces::Checkpoint> checkpoints;  // only if `compared`; the last one is the end
   std::string trace;                            // only if the run failed or is `compared`
-  std::string more;                             // what else the maker of the run has to say of it
   std::set<std::string> idle = {};              // properties that had nothing to judge
   std::vector<Feature> features = {};
   std::vector<Result> forks = {};  // one for each of Task::forks that the run has come to

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/commands/prove/proof.h"
+#include "traces/search/proving.h"
 #include "traces/trace.h"
 
 namespace search {
@@ -17,10 +17,10 @@ struct Counterexample {
 };
 
 struct Searched {
-  commands::Proof proof;  // its code does not show the counterexample yet
+  Proof proof;  // its code does not show the counterexample yet
   std::optional<Counterexample> counterexample = {};
 
-  bool holds() const { return proof.code == terminal::kHolds && !counterexample; }
+  bool holds() const { return proof.code == input::kHolds && !counterexample; }
 };
 
 }  // namespace search

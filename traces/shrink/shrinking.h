@@ -18,18 +18,6 @@
 
 namespace traces {
 
-struct RunHow {
-  // End the run as soon as a safety property is violated. The rest of the run cannot change which
-  // property was violated first.
-  bool stop_when_unsafe = false;
-  bool heeds_interrupts = true;  // Ctrl-C ends the run early
-  // From this virtual second on, the run makes other random choices (simnet::Tape::turn).
-  std::int64_t turn_at_s = 0;
-  std::uint64_t future = 0;  // 0: it does not
-  Between between = {};
-  bool from_second_0 = false;  // although there is a snapshot of the system's start-up
-};
-
 struct ShrinkingOptions {
   // Reads the scenario of a recipe. A recipe that it refuses is not run.
   ScenarioReader scenario;

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "system/probe/probe.h"
 #include "traces/text.h"
 #include "traces/trial/engine/fault_space.h"
 #include "traces/trial/recipe.h"
@@ -26,11 +27,20 @@ std::string defining_file_of(const Trial& trial) {
 
 CompiledSystem::CompiledSystem(const Trial& trial, Setup setup, const std::string& called_as)
     : SetupSystem(std::move(setup), called_as), trial_(trial) {
-  content = trial.about;
+  about.scenarios.front().content = trial.about;
+  about.purpose = trial.about.empty() ? "must hold in the trial " + trial.name : trial.about;
+  if (const std::string file = defining_file_of(trial); !file.empty()) {
+    about.source = {.file = file, .line = trial.defined_at.line()};
+  }
+  const std::vector<std::string_view> linked = probe::names();
+  std::set<std::string> probes(linked.begin(), linked.end());
+  for (const runs::Quota& quota : about.quotas) {
+    probes.insert(quota.situation);
+  }
+  about.probes.assign(probes.begin(), probes.end());
 }
 
-void CompiledSystem::add_repeats(const std::vector<Step>& steps,
-                                 commands::FaultSpace& space) const {
+void CompiledSystem::add_repeats(const std::vector<Step>& steps, runs::FaultSpace& space) const {
   if (!trial_.may_repeat) {
     space.scope.left_out.emplace_back("repeated steps (no Trial::may_repeat)");
     return;
@@ -46,23 +56,12 @@ void CompiledSystem::add_repeats(const std::vector<Step>& steps,
   }
 }
 
-commands::FaultSpace CompiledSystem::fault_space(std::uint64_t seed) const {
-  commands::FaultSpace space = SetupSystem::fault_space(seed);
+runs::FaultSpace CompiledSystem::fault_space(std::uint64_t seed) const {
+  runs::FaultSpace space = SetupSystem::fault_space(seed);
   add_repeats(steps_from(space.recipe.workload, "workload"), space);
   space.scope.left_out.emplace_back("crashes of machines that are spared or boot later");
   leave_out_missing_kinds(setup(), "Trial::kinds", space.scope);
   return space;
-}
-
-// What must hold stands in the scene, so only the violated properties are known, and only by name.
-fuzz::ReportContext CompiledSystem::context(const fuzz::Overview& overview) const {
-  fuzz::ReportContext context = SetupSystem::context(overview);
-  for (fuzz::Rule& rule : context.properties) {
-    rule.statement = trial_.about.empty() ? "must hold in the trial " + trial_.name : trial_.about;
-  }
-  context.source = defining_file_of(trial_);
-  context.line = context.source.empty() ? 1 : trial_.defined_at.line();
-  return context;
 }
 
 void CompiledSystem::prepare_shrinking(traces::Trace& trace,

@@ -11,12 +11,11 @@ class CompiledSystem final : public SetupSystem {
   // `setup`: that of `trial`. Ownership: `trial` outlives it.
   CompiledSystem(const Trial& trial, Setup setup, const std::string& called_as);
 
-  commands::FaultSpace fault_space(std::uint64_t seed) const override;
-  fuzz::ReportContext context(const fuzz::Overview& overview) const override;
+  runs::FaultSpace fault_space(std::uint64_t seed) const override;
   void prepare_shrinking(traces::Trace& trace, traces::ShrinkingOptions& options) const override;
 
  private:
-  void add_repeats(const std::vector<Step>& steps, commands::FaultSpace& space) const;
+  void add_repeats(const std::vector<Step>& steps, runs::FaultSpace& space) const;
 
   const Trial& trial_;
 };

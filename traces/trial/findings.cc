@@ -9,7 +9,7 @@
 namespace trial {
 namespace {
 
-// System::retold(), with the causes of the failure if the run has no other faults.
+// commands::retold(), with the causes of the failure if the run has no other faults.
 std::string retold_with_causes(const Trial& trial, const traces::Trace& trace,
                                const commands::Retelling& write) {
   const auto system = system_of(trial, "");
@@ -18,7 +18,7 @@ std::string retold_with_causes(const Trial& trial, const traces::Trace& trace,
     commands::blame(*system, run, trace, without);
     return write(run);
   };
-  return system->retold(trace, "", tell).value_or("");
+  return commands::retold(*system, trace, "", tell).value_or("");
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ int show(const Trial& trial, Play how, const Shown& shown) {
   const std::unique_ptr<SetupSystem> system = system_of(trial, "");
   const commands::Replayed run = play_and_print(
       system->setup(), std::move(how),
-      {.shown = shown, .evidence = evidence_of(*system), .program = "", .file = ""});
+      {.shown = shown, .evidence = system->about.baseline.evidence, .program = "", .file = ""});
   return commands::conclude(run, shown.verify);
 }
 
@@ -18,7 +18,7 @@ int run_program(int count, char** arguments, const Trial& trial) {
   const std::shared_ptr<SetupSystem> system = system_of(trial, count > 0 ? arguments[0] : trial.name);
   const std::string about =
       trial.about.empty() ? "Tries " + trial.name + " in the simulation" : trial.about;
-  return commands::run_program_of(*system, commands::chosen_of(system), about, count, arguments);
+  return commands::run_program_of(*system, {.system = system, .show = show_run}, about, count, arguments);
 }
 
 }  // namespace trial

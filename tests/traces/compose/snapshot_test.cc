@@ -185,10 +185,10 @@ TEST_F(Snapshots, ARunGoesOnFromAnyMomentWithItsDigest) {
                                                  .environment = nothing,
                                                  .scenario = saved.at("scenario")});
   const traces::Trace trace = system->read(folder_.file("trace.json"));
-  system->prepare_runs_of(trace);
+  system->prepare(&trace);
   for (const std::uint64_t memory_bytes : {UINT64_MAX, std::uint64_t{1}}) {
     traces::Replays replays(
-        {.run = [&](const traces::RunHow& how) { return system->run_of(trace, how); },
+        {.run = [&](const traces::RunHow& how) { return runs::run_of(*system, trace, how); },
          .forks = true,
          .answer = [](const traces::LiveRun&, const faults::Json&) { return std::string(); },
          .memory_bytes = memory_bytes});

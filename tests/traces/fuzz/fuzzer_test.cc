@@ -1,4 +1,5 @@
 // A whole campaign over subjects that are no universes.
+#include "tests/traces/fuzz/scripted_system.h"
 #include "traces/fuzz/fuzzer.h"
 
 #include <gtest/gtest.h>
@@ -60,7 +61,9 @@ fuzz::Totals run(const std::string& path, const Setting& setting, Log& log) {
         return name;
       },
       [](const fuzz::Totals&, std::int64_t) {}};
-  fuzz::Fuzzer fuzzer(setting.options, {setting.run, {}, {}}, campaign, around);
+  fuzz_test::ScriptedSystem system;
+  system.run = setting.run;
+  fuzz::Fuzzer fuzzer(setting.options, system, campaign, around);
   fuzzer.run();
   return fuzzer.totals();
 }

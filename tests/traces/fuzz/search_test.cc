@@ -1,10 +1,11 @@
-// Guided campaigns over subjects that are no universes.
+// Guided campaigns over systems that are no universes.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <stdexcept>
 
+#include "tests/traces/fuzz/scripted_system.h"
 #include "tests/traces/fuzz/support.h"
 #include "traces/fuzz/merge.h"
 
@@ -35,7 +36,7 @@ class Search : public testing::Test {
   Search() {
     options.search = fuzz::SearchMode::guided;
     options.schedule.runs = 150;
-    subject.run = reaching;
+    system.run = reaching;
   }
 
   fuzz::Totals search(const char* name) {
@@ -49,13 +50,13 @@ class Search : public testing::Test {
           return is_killed ? throw std::runtime_error("killed") : "t.json";
         },
         [](const fuzz::Totals&, std::int64_t) {}};
-    fuzz::Fuzzer fuzzer(options, subject, campaign, around);
+    fuzz::Fuzzer fuzzer(options, system, campaign, around);
     fuzzer.run();
     return fuzzer.totals();
   }
   fuzz::Overview shown(const char* name) const { return overview_of(folder.file(name)); }
   void fail_in_branches() {
-    subject.run = [](const fuzz::Task& task) {
+    system.run = [](const fuzz::Task& task) {
       return task.branch.empty() ? reaching(task) : violating(task.seed, "twice");
     };
   }
@@ -68,7 +69,7 @@ class Search : public testing::Test {
   Folder folder;
   fuzz::FuzzerOptions options;
   fuzz::Identity who = identity();
-  fuzz::Subject subject;
+  fuzz_test::ScriptedSystem system;
   std::vector<fuzz::Task> failed;
   bool is_killed = false;  // after a failure is reported, and before its trace is written
 };
@@ -91,7 +92,7 @@ TEST_F(Search, BranchesOnlyFromRareFeatures) {
 }
 
 TEST_F(Search, RunsOnlySeedsWhileEachReachesSomethingNew) {
-  subject.run = [](const fuzz::Task& task) {
+  system.run = [](const fuzz::Task& task) {
     fuzz::Result result = holding(task.seed);
     result.features = {{task.seed, Feature::Kind::state, 1000, 0}};
     return result;
@@ -100,7 +101,7 @@ TEST_F(Search, RunsOnlySeedsWhileEachReachesSomethingNew) {
 }
 
 TEST_F(Search, NewPairsAloneLeaveBranchesHalfOfTheWork) {
-  subject.run = [](const fuzz::Task& task) {
+  system.run = [](const fuzz::Task& task) {
     fuzz::Result result = holding(0);
     result.features = {{task.seed, Feature::Kind::pair, 1000, 0}};
     return result;
@@ -121,9 +122,9 @@ TEST_F(Search, BlindBranchesBeginAnywhereAndGetHalfOfTheWork) {
 }
 
 TEST_F(Search, AFailureOfAForkCountsOnlyIfItsBranchFailsFromTheStart) {
-  subject.forks = true;
+  system.about.forking = runs::Forking::branches;
   for (const bool is_real : {false, true}) {
-    subject.run = [is_real](const fuzz::Task& task) {
+    system.run = [is_real](const fuzz::Task& task) {
       fuzz::Result result = reaching(task);
       for (fuzz::Result& fork : result.forks) {
         fork.outcome = traces::Outcome::aborted;
@@ -137,8 +138,8 @@ TEST_F(Search, AFailureOfAForkCountsOnlyIfItsBranchFailsFromTheStart) {
 }
 
 TEST_F(Search, TheBranchesOfAWorkerThatDiesAreRunOneByOne) {
-  subject.forks = true;
-  subject.run = [](const fuzz::Task& task) {
+  system.about.forking = runs::Forking::branches;
+  system.run = [](const fuzz::Task& task) {
     if (!task.forks.empty() || !task.branch.empty()) {
       _exit(9);
     }
@@ -153,8 +154,8 @@ TEST_F(Search, TheBranchesOfAWorkerThatDiesAreRunOneByOne) {
 }
 
 TEST_F(Search, TheNextCampaignRunsTheSuspectsThatWereLeft) {
-  subject.forks = true;
-  subject.run = [](const fuzz::Task& task) {
+  system.about.forking = runs::Forking::branches;
+  system.run = [](const fuzz::Task& task) {
     fuzz::Result result = task.branch.empty() ? reaching(task) : violating(task.seed, "twice");
     for (fuzz::Result& fork : result.forks) {
       fork.outcome = traces::Outcome::aborted;

@@ -31,7 +31,7 @@ class AnySystem : public testing::Test {
     }
     const auto system = toy::system_with(toy);
     return captured([&] {
-      return commands::run_program_of(*system, commands::chosen_of(system), "",
+      return commands::run_program_of(*system, {.system = system}, "",
                                       static_cast<int>(arguments.size()), arguments.data());
     });
   }
@@ -39,7 +39,7 @@ class AnySystem : public testing::Test {
     options.seeds = options.seeds.empty() ? "1..1" : options.seeds;
     options.findings = folder_.file("findings");
     options.budget = "faults";
-    return captured([&] { return run_seeds(commands::chosen_of(toy::system_with(toy)), options); });
+    return captured([&] { return run_seeds({.system = toy::system_with(toy)}, options); });
   }
 
   // Finds the mistake by aimed faults, and returns the folder in which its trace is stored.

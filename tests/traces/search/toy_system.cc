@@ -10,6 +10,7 @@
 #include "traces/search/aimed/watch.h"
 #include "traces/story/call_messages.h"
 #include "traces/story/recorder.h"
+#include "traces/story/retold.h"
 
 namespace toy {
 namespace {
@@ -101,20 +102,20 @@ void keep_busy(double for_s) {
 class ToySystem final : public runs::System {
  public:
   explicit ToySystem(const Options& options) : options_(options) {
-    name = program = "toy";
-    scenarios = {"toy"};
-    reader = [](const faults::Json&, const std::string&) {
+    about.name = about.program = "toy";
+    about.scenarios = {{.name = "toy", .default_search = fuzz::SearchMode::aimed}};
+    about.reader = [](const faults::Json&, const std::string&) {
       traces::Names names;
       names.plan.hosts = {"till", "client"};
       names.workload = [](const faults::Json&, const std::string&) {};
       names.free_properties = true;
       return names;
     };
-    retries_traces = true;
+    about.project = {.file = "toy.yaml", .member = "toy"};  // so that its stored traces are retried
     aim::Targets targets;
     targets.services = {{.name = "till", .machines = {"till"}, .kinds = kKinds},
                         {.name = "client", .machines = {"client"}, .is_client = true}};
-    aim_at(std::move(targets));
+    about.aiming = std::make_shared<fuzz::Aiming>(fuzz::Aiming{.scenes = {std::move(targets)}});
   }
 
   traces::Trace draw(const fuzz::Task& task) const override {
@@ -182,7 +183,8 @@ class ToySystem final : public runs::System {
     }
     if (replay.tells) {
       add_violation(played.trace.verdict, recorder.story());
-      played.story = recorder.finish({}, world.now());
+      played.retold =
+          std::make_shared<story::Retold>(story::Retold{.story = recorder.finish({}, world.now())});
     }
     for (const auto& host : world.hosts()) {
       host->stop(simnet::StopKind::process);

@@ -1,6 +1,7 @@
 // `debug` reads commands from its options, a file or a person, and gives them to the debugger.
 #include <dlfcn.h>
 #include <unistd.h>
+#include <CLI/CLI.hpp>
 
 #include <cstdlib>
 #include <iostream>
@@ -48,7 +49,7 @@ std::optional<std::string> typed_line(const std::string& prompt) {
 
 class Console {
  public:
-  explicit Console(const System& system) : debugger_(system) {}
+  explicit Console(const runs::System& system) : debugger_(system) {}
 
   bool has_erred() const { return has_erred_; }
 
@@ -120,7 +121,7 @@ class Console {
   bool has_erred_ = false;
 };
 
-int run_debug(const System& system, const DebugOptions& options) {
+int run_debug(const runs::System& system, const DebugOptions& options) {
   std::istringstream script(
       options.script.empty() ? "" : input::read_text_file(options.script, kScriptMax_bytes));
   Console console(system);

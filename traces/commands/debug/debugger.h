@@ -10,7 +10,7 @@ namespace commands::debug {
 
 class Debugger {
  public:
-  explicit Debugger(const System& system) : system_(system) {}
+  explicit Debugger(const runs::System& system) : system_(system) {}
 
   // Carries out one line and prints the result. Errors: faults::InputError, after which the
   // debugger is as it was.
@@ -65,7 +65,7 @@ class Debugger {
   void show_verdict();
   Session& session();
 
-  const System& system_;
+  const runs::System& system_;
   std::unique_ptr<Session> session_;
   bool is_over_ = false;
   std::string attached_to_;

@@ -27,19 +27,19 @@ Result unless_dead(std::optional<Result> result) {
 
 void unless_dead(bool lives) { unless_dead(lives ? std::optional(0) : std::nullopt); }
 
-Rerun first_run(const System& system, const traces::Trace& recipe) {
-  system.prepare_runs_of(recipe);
-  return unless_dead(system.narration().is_told_by_calls ? rerun_with_calls(system, recipe)
-                                                         : rerun(system, recipe));
+Rerun first_run(const runs::System& system, const traces::Trace& recipe) {
+  system.prepare(&recipe);
+  return unless_dead(narration_of(system).is_told_by_calls ? rerun_with_calls(system, recipe)
+                                                           : rerun(system, recipe));
 }
 
 }  // namespace
 
-Session::Session(const System& system, const traces::Trace& recipe)
+Session::Session(const runs::System& system, const traces::Trace& recipe)
     : run_(first_run(system, recipe)),
       lines_(run_),
-      replays_({.run = std::bind_front(&System::run_of, &system, std::cref(run_.trace)),
-                .forks = system.may_fork,
+      replays_({.run = std::bind_front(runs::run_of, std::cref(system), std::cref(run_.trace)),
+                .forks = system.about.forking != runs::Forking::nothing,
                 .answer = answer,
                 .memory_bytes = terminal::snapshot_memory_bytes(),
                 .clock_us = terminal::monotonic_us}) {}

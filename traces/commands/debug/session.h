@@ -13,7 +13,7 @@ namespace commands::debug {
 class Session {
  public:
   // Runs the recipe once. The cursor is at the start. `system` outlives the session.
-  Session(const System& system, const traces::Trace& recipe);
+  Session(const runs::System& system, const traces::Trace& recipe);
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 

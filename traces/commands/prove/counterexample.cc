@@ -7,8 +7,9 @@
 
 namespace commands {
 
-Proof with_counterexample(const System& system, const Proving& how, search::Searched searched) {
-  Proof proof = std::move(searched.proof);
+search::Proof with_counterexample(const runs::System& system, const search::Proving& how,
+                                  search::Searched searched) {
+  search::Proof proof = std::move(searched.proof);
   if (!searched.counterexample) {
     return proof;
   }
@@ -33,8 +34,9 @@ Proof with_counterexample(const System& system, const Proving& how, search::Sear
                            traces::hex(simnet::hash_bytes(bounds + when)).substr(0, 8));
   traces::save(trace.value_or(recipe), proof.file, true, "--findings");
   proof.explanation = trace && repeats ? explained(system, *trace, proof.file) : "";
-  proof.explanation += fmt::format("Replay         {} replay {}\n",
-                                   commands::quoted(system.program), commands::quoted(proof.file));
+  proof.explanation +=
+      fmt::format("Replay         {} replay {}\n", commands::quoted(system.about.program),
+                  commands::quoted(proof.file));
   return proof;
 }
 

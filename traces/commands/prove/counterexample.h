@@ -1,13 +1,15 @@
 // Turns a run that has failed in a search into the result of that search.
 #pragma once
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 #include "traces/search/searched.h"
 
 namespace commands {
 
 // If there is a counterexample, it makes that run again from its start, as `replay` will, and saves
 // and explains its trace.
-Proof with_counterexample(const System& system, const Proving& how, search::Searched searched);
+search::Proof with_counterexample(const runs::System& system, const search::Proving& how,
+                                  search::Searched searched);
 
 }  // namespace commands

@@ -2,6 +2,8 @@
 
 #include "traces/search/orders/order.h"
 
+#include <CLI/CLI.hpp>
+
 namespace commands {
 
 std::vector<CLI::Option*> add_order_options(CLI::App& prove) {
@@ -22,14 +24,15 @@ std::vector<CLI::Option*> add_order_options(CLI::App& prove) {
           ->check(CLI::IsMember({"rows", "tables", "none"}))};
 }
 
-OrderBounds order_bounds_in(const CLI::App& prove) {
+search::OrderBounds order_bounds_in(const CLI::App& prove) {
   const auto value_of = [&](const char* name) {
     const CLI::Option* const option = prove.get_option_no_throw(name);
     return option == nullptr || option->count() == 0 ? std::nullopt
                                                      : std::optional(option->results().back());
   };
-  OrderBounds bounds{.is_asked = value_of("--only").value_or("orders") == "orders",
-                     .has_faults = value_of("--only") == "orders" && value_of("--faults") == "1"};
+  search::OrderBounds bounds{
+      .is_asked = value_of("--only").value_or("orders") == "orders",
+      .has_faults = value_of("--only") == "orders" && value_of("--faults") == "1"};
   if (value_of("--requests")) {
     bounds.requests = prove.get_option("--requests")->results();
   }
@@ -40,7 +43,7 @@ OrderBounds order_bounds_in(const CLI::App& prove) {
     bounds.most_preemptions = natural(*text, "--preemptions", 0, orders::kMostTurns);
   }
   if (const std::optional<std::string> text = value_of("--reduction"); text && text != "rows") {
-    bounds.reduction = text == "tables" ? Reduction::tables : Reduction::none;
+    bounds.reduction = text == "tables" ? search::Reduction::tables : search::Reduction::none;
   }
   return bounds;
 }

@@ -1,7 +1,8 @@
 // The options of `prove` for the orders of a Compose file's requests.
 #pragma once
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 
 namespace commands {
 
@@ -13,6 +14,6 @@ std::vector<CLI::Option*> add_order_options(CLI::App& prove);
 
 // After the command line is parsed. The command need not have these options.
 // Errors: faults::InputError.
-OrderBounds order_bounds_in(const CLI::App& prove);
+search::OrderBounds order_bounds_in(const CLI::App& prove);
 
 }  // namespace commands

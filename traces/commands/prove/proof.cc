@@ -13,13 +13,13 @@ namespace {
 struct ScopePart {
   const char* label;
   const char* member;
-  std::vector<std::string> Scope::* lines;
+  std::vector<std::string> runs::Scope::* lines;
 };
-constexpr std::array kScopeParts{ScopePart{"Checked", "checked", &Scope::checked},
-                                 ScopePart{"Real code", "real", &Scope::real},
-                                 ScopePart{"Modelled", "modelled", &Scope::modelled},
-                                 ScopePart{"Assumed", "assumed", &Scope::assumed},
-                                 ScopePart{"Left out", "left_out", &Scope::left_out}};
+constexpr std::array kScopeParts{ScopePart{"Checked", "checked", &runs::Scope::checked},
+                                 ScopePart{"Real code", "real", &runs::Scope::real},
+                                 ScopePart{"Modelled", "modelled", &runs::Scope::modelled},
+                                 ScopePart{"Assumed", "assumed", &runs::Scope::assumed},
+                                 ScopePart{"Left out", "left_out", &runs::Scope::left_out}};
 
 bool is_incomplete(int code) {
   return code == terminal::kInconclusive || code == terminal::kInterrupted ||
@@ -33,7 +33,7 @@ const char* verdict_word(int code) {
                                           : "does not hold";
 }
 
-const char* verdict_word(const Proof& proof) {
+const char* verdict_word(const search::Proof& proof) {
   return proof.is_skipped ? "skipped" : verdict_word(proof.code);
 }
 
@@ -52,12 +52,12 @@ std::string labelled(const char* label, const std::string& text) {
       terminal::wrapped(terminal::harmless(text), terminal::paper_width(), kIndent, kIndent));
 }
 
-std::string scope_text(const Scope& scope) {
+std::string scope_text(const runs::Scope& scope) {
   std::string text;
   for (const ScopePart& part : kScopeParts) {
     const char* label = part.label;
     const std::vector<std::string>& lines = scope.*part.lines;
-    if (part.lines == &Scope::left_out) {
+    if (part.lines == &runs::Scope::left_out) {
       text += lines.empty() ? "" : labelled(label, fmt::format("{}", fmt::join(lines, ", ")));
       continue;
     }
@@ -68,7 +68,7 @@ std::string scope_text(const Scope& scope) {
   return text;
 }
 
-std::string counts_of(const Proof& proof) {
+std::string counts_of(const search::Proof& proof) {
   std::string text;
   for (const auto& [name, count] : proof.counts) {
     text += fmt::format("{}{} {}", text.empty() ? "" : ", ", name, with_commas(count));
@@ -77,10 +77,10 @@ std::string counts_of(const Proof& proof) {
 }
 
 std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
-  std::vector<Proof> own = proofs.all;
-  std::erase_if(own, [&](const Proof& proof) { return proof.title != title; });
-  Scope joint;
-  for (const Proof& proof : own) {
+  std::vector<search::Proof> own = proofs.all;
+  std::erase_if(own, [&](const search::Proof& proof) { return proof.title != title; });
+  runs::Scope joint;
+  for (const search::Proof& proof : own) {
     for (const ScopePart& part : kScopeParts) {
       for (const std::string& line : proof.scope.*part.lines) {
         if (std::ranges::count(joint.*part.lines, line) == 0) {
@@ -91,7 +91,7 @@ std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
   }
   std::vector<std::string> in_some;
   for (const std::string& name : std::exchange(joint.left_out, {})) {
-    const bool is_in_none = std::ranges::all_of(own, [&](const Proof& proof) {
+    const bool is_in_none = std::ranges::all_of(own, [&](const search::Proof& proof) {
       return std::ranges::count(proof.scope.left_out, name) != 0;
     });
     (is_in_none ? joint.left_out : in_some).push_back(name);
@@ -106,14 +106,14 @@ std::string joint_scope_text(const Proofs& proofs, const std::string& title) {
 
 traces::Conclusion Proofs::conclusion() const {
   // The search of faults says nothing about interleavings, so it does not make up for them.
-  const auto skipped = std::ranges::find_if(all, &Proof::is_skipped);
-  const auto is_searched = [&](const Proof& it) {
+  const auto skipped = std::ranges::find_if(all, &search::Proof::is_skipped);
+  const auto is_searched = [&](const search::Proof& it) {
     return it.title == skipped->title && !it.is_skipped;
   };
   const bool is_all_skipped =
       skipped != all.end() && shard.empty() && std::ranges::none_of(all, is_searched);
   int code = is_all_skipped ? terminal::kInconclusive : terminal::kHolds;
-  for (const Proof& proof : all) {
+  for (const search::Proof& proof : all) {
     code = code == terminal::kHolds ? proof.code : terminal::worse(code, proof.code);
   }
   return traces::decide(code, blind_spots(), accepted);
@@ -121,13 +121,13 @@ traces::Conclusion Proofs::conclusion() const {
 
 traces::BlindSpots Proofs::blind_spots() const {
   traces::BlindSpots spots;
-  for (const Proof& proof : all) {
+  for (const search::Proof& proof : all) {
     traces::add(spots, proof.blind_spots);
   }
   return spots;
 }
 
-std::string line_of(const Proof& proof, bool is_first) {
+std::string line_of(const search::Proof& proof, bool is_first) {
   const std::string memory =
       proof.memory_bytes == 0 ? ""
                               : fmt::format(", {} MB", with_commas(proof.memory_bytes / 1'000'000));
@@ -142,13 +142,13 @@ std::string line_of(const Proof& proof, bool is_first) {
 std::string conclusion_of(const Proofs& proofs) {
   std::string text;
   std::string title;
-  for (const Proof& proof : proofs.all) {
+  for (const search::Proof& proof : proofs.all) {
     if (std::exchange(title, proof.title) != proof.title) {
       const std::string scope = joint_scope_text(proofs, title);
       text += scope.empty() ? "" : "\nScope: " + title + "\n" + scope;
     }
   }
-  for (const Proof& proof : proofs.all) {
+  for (const search::Proof& proof : proofs.all) {
     text += proof.explanation.empty() ? "" : "\n" + proof.explanation;
   }
   if (proofs.all.empty()) {
@@ -164,7 +164,7 @@ std::string conclusion_of(const Proofs& proofs) {
 }
 
 faults::Json to_json(const Proofs& proofs) {
-  const auto search = [&](const Proof& proof) {
+  const auto search = [&](const search::Proof& proof) {
     faults::Json json{{"search", proof.title},
                       {"bounds", proof.bounds_json},
                       {"verdict", verdict_word(proof)},
@@ -205,7 +205,7 @@ std::string junit_of(const Proofs& proofs, const std::string& program) {
   std::string cases;
   std::size_t failures = 0;
   std::size_t errors = 0;
-  for (const Proof& proof : proofs.all) {
+  for (const search::Proof& proof : proofs.all) {
     cases += fmt::format("    <testcase classname=\"{}\" name=\"{}\" time=\"{:.3f}\">\n",
                          xml_text(program + ".prove." + proof.title), xml_text(proof.bounds),
                          proof.wall_s);

@@ -1,4 +1,5 @@
 // The command `prove`: its options, and the order of its searches.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 
 #include "traces/commands/own_files.h"
@@ -31,14 +32,15 @@ struct ProveOptions {
   std::string junit;
   bool force = false;
   bool json = false;
-  OrderBounds orders;
+  search::OrderBounds orders;
 };
 
-Proving proving_of(const System& system, const ProveOptions& options) {
-  Proving how;
+search::Proving proving_of(const ProveOptions& options) {
+  search::Proving how;
+  how.only = options.only;
   how.jobs =
       options.jobs.empty() ? terminal::processors() : natural(options.jobs, "--jobs", 1, 1024);
-  how.shard = options.shard.empty() ? Shard() : parse_shard(options.shard, "--shard");
+  how.shard = options.shard.empty() ? search::Shard() : parse_shard(options.shard, "--shard");
   if (!options.time.empty()) {
     how.deadline_us = terminal::monotonic_us() + fuzz::parse_duration(options.time, "--time");
   }
@@ -57,16 +59,16 @@ Proving proving_of(const System& system, const ProveOptions& options) {
   how.orders = options.orders;
   check_folder_can_be_made(options.findings, "--findings");
   if (!options.junit.empty()) {
-    traces::check_can_save(
-        options.junit, may_renew(system, options.junit, FileKind::junit, options.force), "--junit");
+    traces::check_can_save(options.junit, may_renew(options.junit, FileKind::junit, options.force),
+                           "--junit");
   }
   return how;
 }
 
-void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options,
-                           const std::string& except) {
+// The seed also decides which requests the clients of a Compose file send.
+void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options) {
   for (const CLI::Option* const given : command.parse_order()) {
-    if (given->get_group() == kOfFaults && given->get_name() != except &&
+    if (given->get_group() == kOfFaults && given->get_name() != "--seed" &&
         (options.only == "orders" || options.faults == "0")) {
       throw faults::InputError(given->get_name() +
                                (options.orders.has_faults
@@ -76,15 +78,16 @@ void refuse_faults_in_vain(const CLI::App& command, const ProveOptions& options,
   }
 }
 
-Proof proof_without_faults() {
+search::Proof proof_without_faults() {
   return {.title = "the first run",
           .bounds = "seed 1, without faults",
           .bounds_json = {{"seed", 1}, {"faults", 0}}};
 }
 
 // It is a counterexample, whatever a search would find.
-Proof proof_of_first_run(const System& system, const Proving& how, const fuzz::Result& failed) {
-  const Proof proof = proof_without_faults();
+search::Proof proof_of_first_run(const runs::System& system, const search::Proving& how,
+                                 const fuzz::Result& failed) {
+  const search::Proof proof = proof_without_faults();
   const search::Counterexample found{.recipe = system.parse(failed.trace),
                                      .when = "without any fault",
                                      .kind = "first",
@@ -92,25 +95,8 @@ Proof proof_of_first_run(const System& system, const Proving& how, const fuzz::R
   return with_counterexample(system, how, {.proof = proof, .counterexample = found});
 }
 
-// A system with other conventions has a prover of its own, which decides that.
-void refuse_missing_search(const System& system, const std::string& only) {
-  const runs::System* const own = runs::as_own(system);
-  std::vector<std::string> offered{"faults"};
-  if (own == nullptr ? system.can_aim : own->has_orders) {
-    offered.emplace_back("orders");
-  }
-  if (system.can_aim) {
-    offered.emplace_back("calls");
-  }
-  if (system.is_trial && !only.empty() && std::ranges::count(offered, only) == 0) {
-    throw faults::InputError(
-        fmt::format("--only: expected {}, because this system has no search of {}",
-                    fmt::join(offered, " or "), only));
-  }
-}
-
 // A run whose rows were not judged has not failed, but neither has it passed.
-void require_judged_rows(Proof& proof) {
+void require_judged_rows(search::Proof& proof) {
   if (proof.code == kHolds &&
       has_kind(proof.blind_spots, traces::BlindSpot::Kind::undecided_rows)) {
     proof.code = kInconclusive;
@@ -118,22 +104,26 @@ void require_judged_rows(Proof& proof) {
   }
 }
 
-int prove(const System& system, Prover& prover, const ProveOptions& options) {
-  const Proving how = proving_of(system, options);
-  if (how.faults == 2 && options.only == "orders") {
-    throw faults::InputError(system.is_trial
-                                 ? "--faults: expected 0 or 1 with --only orders, got 2"
-                                 : "--faults: it is about faults, and these options try none");
+search::Proof proof_of_nothing() {
+  search::Proof proof = proof_without_faults();
+  proof.code = kInconclusive;
+  proof.message = "this set-up can test nothing";
+  return proof;
+}
+
+// Ownership: the arguments outlive the result.
+std::vector<std::function<search::Proof()>> searches_of(const Chosen& chosen,
+                                                        const search::Proving& how,
+                                                        const ProveOptions& options) {
+  const runs::System& system = *chosen.system;
+  if (const std::optional<fuzz::Result>& failed = system.about.baseline.failed_run) {
+    return {[&] { return proof_of_first_run(system, how, *failed); }};
   }
-  const auto has = [&](const char* search) {
-    return options.only.empty() || options.only == search;
-  };
-  std::vector<FaultSpace> spaces =
-      how.faults > 0 && has("faults") ? prover.universes(how) : std::vector<FaultSpace>();
-  if (how.faults > 0 && options.only == "calls") {
-    spaces = prover.scenes(how);
+  if (system.about.baseline.evidence.tests_nothing()) {
+    return {proof_of_nothing};
   }
-  for (const FaultSpace& space : spaces) {
+  ProofPlan plan = chosen.plan_proofs(system, how);
+  for (const runs::FaultSpace& space : plan.fault_spaces) {
     if (const std::int64_t end_s = space.recipe.scenario.at("duration_s");
         how.from_ms >= end_s * 1000) {
       throw faults::InputError(
@@ -141,41 +131,36 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
                       end_s, options.from));
     }
   }
-  const fuzz::Evidence evidence = runs::evidence_of(system);
-  std::vector<std::function<Proof()>> searches;
-  if (const std::optional<fuzz::Result> failed = runs::failed_run_of(system)) {
-    searches.emplace_back(
-        [&, result = *failed] { return proof_of_first_run(system, how, result); });
-  } else if (evidence.tests_nothing()) {
-    spaces.clear();
-    searches.emplace_back([] {
-      Proof proof = proof_without_faults();
-      proof.code = kInconclusive;
-      proof.message = "this set-up can test nothing";
-      return proof;
-    });
-  } else if (has("orders")) {
-    searches = prover.orders(how);
-  }
+  std::vector<std::function<search::Proof()>> searches = std::move(plan.interleavings);
   for (unsigned faults = 1; faults <= how.faults; ++faults) {
-    for (const FaultSpace& space : spaces) {
-      searches.emplace_back([&, faults] {
+    for (const runs::FaultSpace& space : plan.fault_spaces) {
+      searches.emplace_back([&system, &how, space, faults] {
         return with_counterexample(system, how,
                                    faults == 1 ? search::every_fault(system, space, how)
                                                : search::every_pair(system, space, how));
       });
     }
   }
-  refuse_missing_search(system, options.only);
+  return searches;
+}
+
+int prove(const Chosen& chosen, const ProveOptions& options) {
+  const runs::System& system = *chosen.system;
+  const search::Proving how = proving_of(options);
+  if (how.faults == 2 && options.only == "orders") {
+    throw faults::InputError("--faults: expected 0 or 1 with --only orders, got 2");
+  }
+  const fuzz::Evidence& evidence = system.about.baseline.evidence;
+  const std::vector<std::function<search::Proof()>> searches = searches_of(chosen, how, options);
   if (searches.empty() && how.shard.count == 1) {
     throw faults::InputError("prove: these options leave nothing to search");
   }
   Proofs proofs{{},
                 how.shard.count == 1 ? "" : fmt::format("{}/{}", how.shard.index, how.shard.count),
                 evidence.accepted};
-  for (const std::function<Proof()>& search : searches) {
+  for (const std::function<search::Proof()>& search : searches) {
     const std::string title = proofs.all.empty() ? "" : proofs.all.back().title;
-    Proof& proof = proofs.all.emplace_back(search());
+    search::Proof& proof = proofs.all.emplace_back(search());
     traces::add(proof.blind_spots, evidence.blind_spots);
     require_judged_rows(proof);
     if (!options.json) {
@@ -188,21 +173,12 @@ int prove(const System& system, Prover& prover, const ProveOptions& options) {
   }
   traces::say("{}", options.json ? story::dumped(to_json(proofs)) + "\n" : conclusion_of(proofs));
   if (!options.junit.empty()) {
-    traces::save_text(junit_of(proofs, system.name), options.junit, true, "--junit");
+    traces::save_text(junit_of(proofs, system.about.name), options.junit, true, "--junit");
   }
   return proofs.exit_code();
 }
 
 }  // namespace
-
-bool Proving::stops(Proof& proof) const {
-  if (!terminal::interrupted() && terminal::monotonic_us() < deadline_us) {
-    return false;
-  }
-  proof.code = terminal::interrupted() ? kInterrupted : kInconclusive;
-  proof.message = terminal::interrupted() ? "interrupted" : "the time is over (--time)";
-  return true;
-}
 
 CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::string& about,
                         Action& action) {
@@ -240,15 +216,11 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
   command.add_flag("--json", options->json, "Print the report as one JSON object");
   const auto check_and_choose = [&command, options, choose] {
     options->orders = order_bounds_in(command);
-    // The seed also decides which requests the clients of a Compose file send.
-    refuse_faults_in_vain(command, *options, "--seed");
+    refuse_faults_in_vain(command, *options);
     if (options->only == "calls" && command.count("--lasts") != 0) {
       throw faults::InputError("--lasts: with --only calls, each fault has its own length");
     }
     Chosen chosen = choose({.need = Need::new_runs});
-    if (!chosen.system->is_trial) {
-      refuse_faults_in_vain(command, *options, "");
-    }
     for (const CLI::Option* const given : command.parse_order()) {
       if (given->get_group() == kOfRequests && !options->orders.is_asked) {
         throw faults::InputError(given->get_name() +
@@ -257,9 +229,8 @@ CLI::App& prove_command(CLI::App& program, const Choose& choose, const std::stri
     }
     return chosen;
   };
-  when_chosen(command, action, check_and_choose, [options](const Chosen& chosen) {
-    return prove(*chosen.system, *chosen.prover, *options);
-  });
+  when_chosen(command, action, check_and_choose,
+              [options](const Chosen& chosen) { return prove(chosen, *options); });
   return command;
 }
 

@@ -5,6 +5,8 @@
 #include "traces/fuzz/duration.h"
 #include "traces/text.h"
 
+#include <CLI/CLI.hpp>
+
 namespace commands {
 namespace {
 
@@ -71,7 +73,7 @@ void add_common_run_options(CLI::App& command, RunOptions& options) {
   command.add_flag("--force", options.replaces, "Replace files that exist already");
   command
       .add_option(
-          "--explain,--budget", options.budget,
+          "--explain", options.budget,
           std::string("How much to shrink a failure before it is explained; 0: not at all.") +
               kBudgetForms)
       ->capture_default_str();

@@ -13,15 +13,16 @@ struct RunOptions {
   std::string seed;
   std::string seeds;  // "A..B"
   Shown shown;
-  std::string findings = "findings";  // the folder for traces
+  std::string findings = "findings";  // for traces; empty: a sweep neither keeps nor explains any
   std::string budget = "auto";        // for making a failure smaller; "0": it stays as it is
   SweepOptions sweep;
   bool has_no_faults = false;
   bool repeats_all = false;
   bool stops_at_first = false;
   bool prints_digests = false;
-  std::string save_as;    // the file for the trace of `seed`; empty: none
-  bool replaces = false;  // files that exist
+  bool is_verbose = false;  // a sweep names the probes that it has not reached
+  std::string save_as;      // the file for the trace of `seed`; empty: none
+  bool replaces = false;    // files that exist
 
   // Files that take the place of what the seed draws; empty: none.
   std::string plan_file = {};

@@ -1,12 +1,14 @@
-// `run --seeds`. Each run has a process of its own, and the results are taken in the order of their
-// seeds.
+#include "traces/commands/run/run_sweep.h"
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 
 #include "traces/commands/own_files.h"
-#include "traces/commands/run/run.h"
+#include "traces/commands/run/sweep_report.h"
+#include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -15,15 +17,33 @@
 namespace commands {
 namespace {
 
+// Only a system with a catalogue of properties can tell a misspelt one.
+void check_awaited(const runs::Description& system, const std::vector<std::string>& awaited) {
+  std::vector<std::string> known;
+  known.reserve(system.properties.size());
+  for (const runs::Property& property : system.properties) {
+    known.push_back(property.id);
+  }
+  for (const std::string& id : awaited) {
+    if (!known.empty() && std::ranges::count(known, id) == 0) {
+      throw faults::InputError(fmt::format("--stop-on: there is no property \"{}\"; known: {}", id,
+                                           fmt::join(known, ", ")));
+    }
+  }
+}
+
 class SweepCommand {
  public:
-  SweepCommand(const System& system, Runner& runner, const RunOptions& options)
-      : system_(system),
-        runner_(runner),
+  SweepCommand(const SweptSystem& tested, const RunOptions& options)
+      : tested_(tested),
+        system_(tested.system),
         options_(options),
         range_(parse_range(options.seeds, "--seeds")),
-        line_(
-            std::make_unique<terminal::ProgressLine>(options.shown.json && !system.has_slow_runs)) {
+        line_(std::make_unique<terminal::ProgressLine>(options.shown.json &&
+                                                       !system_.about.has_slow_runs())) {
+    if (!options.findings.empty()) {
+      check_folder_can_be_made(options.findings, "--findings");
+    }
     if (!options.traces_folder.empty()) {
       make_folder(options.traces_folder, "--save-traces");
     }
@@ -39,7 +59,8 @@ class SweepCommand {
     how.repeat_percent = options_.repeats_all ? 100 : how.repeat_percent;
     how.interrupted = terminal::interrupted;
     how.progress = std::bind_front(&SweepCommand::show_progress, this);
-    const Swept swept = runner_.sweep(how, std::bind_front(&SweepCommand::take, this));
+    const SweepResult result =
+        run_searches(tested_, options_, how, std::bind_front(&SweepCommand::take, this));
     line_->clear();
     if (digests_.is_open() && !digests_.flush()) {
       throw faults::InputError("--digests: " + options_.digests_file +
@@ -47,11 +68,12 @@ class SweepCommand {
     }
     if (!options_.stop_on.empty() && failed_ != 0 && !has_met_awaited_) {
       traces::say(stderr, "{}: --stop-on: seeds have failed, but none has violated \"{}\"\n",
-                  system_.name, fmt::join(options_.stop_on, "\" or \""));
+                  system_.about.name, fmt::join(options_.stop_on, "\" or \""));
     }
-    const int code = runner_.report(
-        swept,
-        {.code = exit_code_of(swept), .seeds_asked = range_.count(), .took_s = clock_.elapsed_s()});
+    const int code = report_sweep(tested_, options_, result,
+                                  {.code = exit_code_of(result.swept),
+                                   .seeds_asked = range_.count(),
+                                   .took_s = clock_.elapsed_s()});
     if (code == kUsage) {
       throw faults::InputError("--plan: " + options_.plan_file + ": none of its faults struck");
     }
@@ -60,7 +82,7 @@ class SweepCommand {
 
  private:
   void open_digests(const std::string& file) {
-    if (!may_renew(system_, file, FileKind::digests, options_.replaces)) {
+    if (!may_renew(file, FileKind::digests, options_.replaces)) {
       traces::check_can_save(file, false, "--digests");
     }
     digests_.open(file);
@@ -72,7 +94,7 @@ class SweepCommand {
   void show_progress(std::uint64_t done) {
     const std::string text = fmt::format("{} seeds, {} failed; running seed {}", done, failed_,
                                          std::min(range_.first + done, range_.last));
-    if (system_.has_slow_runs && !std::exchange(has_begun_, true)) {
+    if (system_.about.has_slow_runs() && !std::exchange(has_begun_, true)) {
       // What came before the seeds must not count for their ETA.
       line_ = std::make_unique<terminal::ProgressLine>(false);
       line_->announce(done, range_.count(), text);
@@ -90,7 +112,6 @@ class SweepCommand {
     if (result) {
       write_digest(fmt::format("{} {}\n", run.first.task.seed, traces::hex(result->digest)));
     }
-    runner_.count(run, failures);
     if (failures.empty()) {
       return true;
     }
@@ -116,22 +137,27 @@ class SweepCommand {
   // If that fails, for instance because the file exists, the sweep prints the error and goes on.
   void save_trace(const fuzz::Ending& run, const fuzz::Failure& failure) {
     const std::uint64_t seed = run.task.seed;
-    const std::string text =
-        run.result ? run.result->trace : runner_.trace_of_dead(seed, failure.message);
+    const std::string text = run.result
+                                 ? run.result->trace
+                                 : runs::trace_of_dead(tested_.seeds, run.task, failure.message);
     if (text.empty()) {
       return;
     }
-    const fuzz::Cause& cause = failure.cause;
-    const std::string what =
-        cause.property.empty() ? std::string(to_string(cause.kind)) : cause.property;
     const std::string file =
-        std::filesystem::path(options_.traces_folder) / system_.trace_name(what, seed);
+        std::filesystem::path(options_.traces_folder) /
+        trace_file_name(system_.about, {.folder = "", .cause = failure.cause, .seed = seed});
     try {
       traces::save_text(text, file, options_.replaces, "--save-traces");
       traces::say(options_.shown.json ? stderr : stdout, "  trace: {}\n", file);
     } catch (const faults::InputError& error) {
-      traces::say(stderr, "{}: {}\n", system_.name, error.what());
+      traces::say(stderr, "{}: {}\n", system_.about.name, error.what());
     }
+  }
+
+  // A fault that had no effect has struck all the same.
+  bool is_plan_idle(const Swept& swept) const {
+    return tested_.plan && !tested_.plan->faults.empty() && swept.seeds > 0 && swept.faults == 0 &&
+           !has_kind(swept.blind_spots, traces::BlindSpot::Kind::fault_without_effect);
   }
 
   int exit_code_of(const Swept& swept) const {
@@ -143,14 +169,14 @@ class SweepCommand {
     if (terminal::interrupted()) {
       return kInterrupted;
     }
-    if (runner_.is_plan_idle(swept)) {
+    if (is_plan_idle(swept)) {
       return kUsage;
     }
     return swept.missed.empty() ? kHolds : kQuotaMissed;
   }
 
-  const System& system_;
-  Runner& runner_;
+  const SweptSystem& tested_;
+  const runs::System& system_;
   const RunOptions& options_;
   const SeedRange range_;
   const terminal::ProgressLine clock_{true};
@@ -163,8 +189,9 @@ class SweepCommand {
 
 }  // namespace
 
-int run_sweep(const System& system, Runner& runner, const RunOptions& options) {
-  return SweepCommand(system, runner, options).run();
+int run_sweep(const SweptSystem& tested, const RunOptions& options) {
+  check_awaited(tested.system.about, options.stop_on);
+  return SweepCommand(tested, options).run();
 }
 
 }  // namespace commands

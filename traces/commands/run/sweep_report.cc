@@ -3,7 +3,8 @@
 #include <algorithm>
 
 #include "traces/commands/explain.h"
-#include "traces/runs/subject.h"
+#include "traces/commands/system_words.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
@@ -16,9 +17,9 @@ constexpr std::size_t kExplained = 3;  // findings; the others are only named
 
 // Keeps its traces and explains it. Programs take long to run, so of theirs it shrinks only the one
 // with the fewest faults.
-std::string explain_finding(const System& system, std::vector<std::string> traces,
+std::string explain_finding(const runs::System& system, std::vector<std::string> traces,
                             const RunOptions& options) {
-  if (system.has_slow_runs && !traces.empty()) {
+  if (system.about.has_slow_runs() && !traces.empty()) {
     terminal::ProgressLine line(false);
     const bool shrinks = search_of(options.budget, "--explain").budget_s > 0;
     line.announce(0, 0,
@@ -34,26 +35,26 @@ std::string explain_finding(const System& system, std::vector<std::string> trace
 }
 
 // Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
-std::string keep_trace_of_dead(const runs::System& seeds, const System& system,
+std::string keep_trace_of_dead(const runs::System& seeds, const runs::System& system,
                                const Finding& finding, const RunOptions& options,
                                const std::optional<search::AimedSweep>& aimed) {
   if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
     return {};
   }
-  const std::string text = aimed && !aimed->swept.findings.empty()
-                               ? aimed->trace_of_dead
-                               : runs::subject_of(borrowed(seeds))
-                                     .trace_of_dead({.seed = finding.first}, finding.message);
+  const std::string text =
+      aimed && !aimed->swept.findings.empty()
+          ? aimed->trace_of_dead
+          : runs::trace_of_dead(seeds, {.seed = finding.first}, finding.message);
   return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
 }
 
-faults::Json report_findings(const runs::System& seeds, const System& system, const Swept& swept,
-                             const RunOptions& options,
+faults::Json report_findings(const runs::System& seeds, const runs::System& system,
+                             const Swept& swept, const RunOptions& options,
                              const std::optional<search::AimedSweep>& aimed) {
   faults::Json all = faults::Json::array();
   for (const Finding& finding : swept.findings) {
     const std::string property =
-        finding.cause.property.empty() ? "" : finding.cause.property + ": ";
+        finding.cause.property.empty() ? "" : label_of(system.about, finding.cause.property) + ": ";
     if (!options.shown.json) {
       const std::string where = finding.found_by.empty()
                                     ? fmt::format("{} of {} seeds, the first is {}", finding.seeds,
@@ -62,12 +63,15 @@ faults::Json report_findings(const runs::System& seeds, const System& system, co
       traces::say("{}: {}\n\n", where, terminal::harmless(property + finding.message));
     }
     (void)std::fflush(stdout);
-    std::string file = keep_trace_of_dead(seeds, system, finding, options, aimed);
+    std::string file;
     std::string why;
-    if (all.size() < kExplained && finding.cause.kind != fuzz::Kind::unsupported) {
-      why = explain_finding(system, finding.traces, options);
-    } else if (!finding.traces.empty() && finding.cause.kind != fuzz::Kind::unsupported) {
-      file = keep_trace(system, system.parse(finding.traces.front()), options.findings);
+    if (!options.findings.empty() && finding.cause.kind != fuzz::Kind::unsupported) {
+      file = keep_trace_of_dead(seeds, system, finding, options, aimed);
+      if (all.size() < kExplained) {
+        why = explain_finding(system, finding.traces, options);
+      } else if (!finding.traces.empty()) {
+        file = keep_trace(system, system.parse(finding.traces.front()), options.findings);
+      }
     }
     if (!file.empty() && !options.shown.json) {
       traces::say("Trace          {}\n\n", file);
@@ -90,6 +94,12 @@ faults::Json report_findings(const runs::System& seeds, const System& system, co
   return all;
 }
 
+faults::Json violated_json(const Swept& swept) {
+  return traces::json_list(swept.violated, [](const auto& it) -> faults::Json {
+    return {{"property", it.first}, {"seeds", it.second.seeds}, {"first", it.second.first}};
+  });
+}
+
 std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
   if (swept.seeds >= end.seeds_asked) {
     return std::to_string(swept.seeds);
@@ -106,12 +116,14 @@ std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
 
 }  // namespace
 
-int report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
-                 const Swept& swept, const SweepEnd& end, const BeforeSeeds& before) {
-  const auto& stored = before.stored;
-  const auto& aimed = before.aimed;
-  const faults::Json findings = report_findings(seeds, system, swept, options, aimed);
-  fuzz::Evidence evidence = evidence_of(system);
+int report_sweep(const SweptSystem& tested, const RunOptions& options, const SweepResult& result,
+                 const SweepEnd& end) {
+  const runs::System& system = tested.system;
+  const Swept& swept = result.swept;
+  const auto& stored = result.stored;
+  const auto& aimed = result.aimed;
+  const faults::Json findings = report_findings(tested.seeds, system, swept, options, aimed);
+  fuzz::Evidence evidence = system.about.baseline.evidence;
   traces::add(evidence.blind_spots, swept.blind_spots);
   evidence.undecided_runs = swept.undecided_runs;
   if (end.code == kHolds && !options.has_no_faults && !evidence.tests_nothing()) {
@@ -125,14 +137,15 @@ int report_sweep(const runs::System& system, const runs::System& seeds, const Ru
   if (aimed) {
     evidence.set_aimed(aimed->coverage);
   }
-  if (system.set_up_failure) {  // no check has run
+  if (system.about.baseline.set_up_failure) {  // no check has run
     evidence = {};
   }
   const traces::Conclusion conclusion = evidence.conclusion(end.code);
   if (options.shown.json) {
     faults::Json json{{"seeds", swept.seeds},     {"events", swept.events},
                       {"faults", swept.faults},   {"findings", findings},
-                      {"too_rare", swept.missed}, {"exit_code", conclusion.exit_code}};
+                      {"too_rare", swept.missed}, {"exit_code", conclusion.exit_code},
+                      {"probes", swept.hits},     {"violated", violated_json(swept)}};
     std::set<std::string> violated;
     for (const Finding& finding : swept.findings) {
       violated.insert(finding.cause.property);
@@ -155,9 +168,11 @@ int report_sweep(const runs::System& system, const runs::System& seeds, const Ru
     traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
                 count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
-  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}",
-              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults, rows_of(evidence),
-              rows_of(conclusion));
+  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}{}{}",
+              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults,
+              row_of_probes(system.about.probes, swept.hits),
+              options.is_verbose ? row_of_unreached(system.about.probes, swept.hits) : "",
+              rows_of(evidence), rows_of(conclusion));
   return conclusion.exit_code;
 }
 

@@ -4,22 +4,18 @@
 #include <optional>
 #include <vector>
 
-#include "traces/commands/run/runner.h"
-#include "traces/runs/system.h"
-#include "traces/search/aimed/until_failure.h"
-#include "traces/search/stored/stored_traces.h"
+#include "traces/commands/run/searches.h"
 
 namespace commands {
 
-// The searches that come before the seeds.
-struct BeforeSeeds {
-  std::vector<search::StoredTrace> stored = {};
-  std::optional<search::AimedSweep> aimed = {};
+struct SweepEnd {
+  int code = 0;  // the exit code of the runs alone
+  std::uint64_t seeds_asked = 0;
+  double took_s = 0;
 };
 
-// `seeds`: the system as runs::System::select() has returned it for this command. Returns the exit
-// code.
-int report_sweep(const runs::System& system, const runs::System& seeds, const RunOptions& options,
-                 const Swept& swept, const SweepEnd& end, const BeforeSeeds& before);
+// Returns the exit code.
+int report_sweep(const SweptSystem& tested, const RunOptions& options, const SweepResult& result,
+                 const SweepEnd& end);
 
 }  // namespace commands

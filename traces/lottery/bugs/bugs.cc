@@ -2,6 +2,7 @@
 // properties that must catch the bug is violated; the seed that did so last time goes first. If a
 // bug needs a fault, runs without faults must hold, which shows that the faults are necessary. If
 // no property can see a bug, a campaign must find it as a crash or as non-determinism.
+#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -43,7 +44,7 @@ std::vector<std::string> files_named(const BugsOptions& options, const std::vect
 
 // The entries that the options select.
 std::vector<Bug> selected(const BugsOptions& options) {
-  const commands::Shard shard = commands::parse_shard(options.shard, "--shard");
+  const search::Shard shard = commands::parse_shard(options.shard, "--shard");
   std::vector<Bug> bugs;
   std::uint64_t number = 0;
   bool exists = false;
@@ -90,7 +91,8 @@ std::vector<std::string> words(const BugsOptions& options, const Bug& bug, const
 
 faults::Json sweep(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
   auto command = words(options, bug, "run",
-                       {"--seeds", fmt::format("{}..{}", seeds.first, seeds.last), "--stop-on"});
+                       {"--seeds", fmt::format("{}..{}", seeds.first, seeds.last), "--explain", "0",
+                        "--stop-on"});
   command.insert(command.end(), bug.caught_by.begin(), bug.caught_by.end());
   return report_of(command);
 }
@@ -104,8 +106,8 @@ faults::Json campaign(const BugsOptions& options, const Bug& bug, SeedRange seed
                       {"--seed-base", std::to_string(seeds.first), "--runs",
                        std::to_string(seeds.count()), "--repeat", "100", "--shrink", "0", "--db",
                        folder.path() + "/campaign.db", "--findings", folder.path() + "/findings"}));
-  summary["runs"] = summary.at("total").at("runs");
-  summary["interrupted"] = summary["runs"] < seeds.count();
+  summary["seeds"] = summary.at("total").at("runs");
+  summary["exit_code"] = summary["seeds"] < seeds.count() ? int{kInterrupted} : int{kHolds};
   return summary;
 }
 
@@ -118,10 +120,10 @@ std::optional<int> code_of(const Bug& bug) {
 
 // Which of Bug::caught_by has caught it; empty: none.
 std::string catcher_of(const Bug& bug, const faults::Json& summary) {
-  for (const auto& found : summary.at(code_of(bug) ? "findings" : "properties")) {
+  for (const auto& found : summary.at(code_of(bug) ? "findings" : "violated")) {
     for (const std::string& expected : bug.caught_by) {
       if (code_of(bug) ? found.at("exit_code") == *code_of(bug)
-                       : found.at("id") == expected && found.at("seeds_violated") > 0) {
+                       : found.at("property") == expected) {
         return expected;
       }
     }
@@ -130,7 +132,7 @@ std::string catcher_of(const Bug& bug, const faults::Json& summary) {
 }
 
 bool cut_short(const faults::Json& summary) {
-  return terminal::interrupted() || summary.at("interrupted") == true;
+  return terminal::interrupted() || summary.at("exit_code") == kInterrupted;
 }
 
 struct Hunt {
@@ -144,10 +146,12 @@ Hunt hunt_in(const BugsOptions& options, const Bug& bug, SeedRange seeds) {
   Hunt hunt;
   hunt.summary = code_of(bug) ? campaign(options, bug, seeds) : sweep(options, bug, seeds);
   hunt.catcher = catcher_of(bug, hunt.summary);
-  hunt.runs = hunt.summary.at("runs");
+  hunt.runs = hunt.summary.at("seeds");
   hunt.seed = seeds.first + hunt.runs - 1;
   for (const auto& found : hunt.summary.value("findings", faults::Json::array())) {
-    hunt.seed = found.at("exit_code") == *code_of(bug) ? found.value("seed", hunt.seed) : hunt.seed;
+    if (code_of(bug) && found.at("exit_code") == *code_of(bug)) {
+      hunt.seed = found.value("seed", hunt.seed);
+    }
   }
   return hunt;
 }
@@ -195,11 +199,11 @@ std::optional<TriedBug> try_bug(const BugsOptions& options, const Bug& bug) {
                                    ? hunt.summary
                                    : report_of(words(options, bug, "run",
                                                      {"--seeds", options.fault_free_seeds,
-                                                      "--no-faults", "--stop-at-first"}));
+                                                      "--no-faults", "--stop-at-first", "--explain", "0"}));
   if (cut_short(without)) {
     return std::nullopt;
   }
-  const bool survived = !asked || without.at("failed") == 0;
+  const bool survived = !asked || without.at("findings").empty();
   const bool killed = !hunt.catcher.empty();
   print_row(bug, scenario_of(options, bug), killed ? "killed" : "SURVIVED", hunt.runs, wall_s,
             killed ? hunt.catcher : "-",

@@ -26,10 +26,10 @@ std::string digests_of(const std::string& program, const BugsOptions& options, c
                        const commands::TemporaryFolder<>& folder, int limit_s,
                        std::optional<std::string>& output) {
   const std::string file = folder.path() + "/digests";
-  output =
-      traces::output_of({program, "run", "--scenario", scenario_of(options, bug), "--json",
-                         "--seeds", seeds_of(options, bug), "--stop-at-first", "--digests", file},
-                        limit_s);
+  output = traces::output_of(
+      {program, "run", "--scenario", scenario_of(options, bug), "--json", "--seeds",
+       seeds_of(options, bug), "--stop-at-first", "--digests", file, "--explain", "0"},
+      limit_s);
   std::ifstream stream(file);
   return {std::istreambuf_iterator<char>(stream), {}};
 }
@@ -62,13 +62,13 @@ std::string killer_of(const std::optional<std::string>& output, std::uint64_t& r
   if (summary.is_discarded()) {
     return "crash";
   }
-  runs = summary.at("runs");
-  for (const auto& property : summary.at("properties")) {
-    if (property.at("seeds_violated") > 0) {
-      return property.at("id");
-    }
+  runs = summary.at("seeds");
+  const faults::Json& findings = summary.at("findings");
+  if (findings.empty()) {
+    return "";
   }
-  return summary.at("failed") == 0 ? "" : "abort";
+  const std::string property = findings.front().at("property");
+  return property.empty() ? "abort" : property;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // `drawproof audit` judges a lottery that ran for real, from what is on its disks.
 #include "properties/universe/audit.h"
 
+#include <CLI/CLI.hpp>
 #include <boost/algorithm/hex.hpp>
 #include <cstdio>
 #include <filesystem>

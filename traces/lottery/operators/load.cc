@@ -1,4 +1,5 @@
 // `drawproof load`: simulated users for a lottery that runs for real, and what they found.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <memory>

@@ -1,5 +1,6 @@
 // `drawproof verify-draw` recomputes draws from their public records: anybody can check the numbers
 // and the winners without trusting whoever ran the lottery.
+#include <CLI/CLI.hpp>
 #include <memory>
 
 #include "properties/reference/games.h"

@@ -18,9 +18,8 @@ namespace {
 using purchases::Purchases;
 
 // `kinds`: of the events that the search has had.
-commands::Scope scope_of_orders(const purchases::Bounds& bounds,
-                                const std::set<std::string>& kinds) {
-  commands::Scope scope{
+runs::Scope scope_of_orders(const purchases::Bounds& bounds, const std::set<std::string>& kinds) {
+  runs::Scope scope{
       {"In every state: S1 and S2 (no overselling), S3 (no double charge), S4 (money against "
        "tickets), S7 (a repeated request changes nothing) and S11 (no sale after the close).",
        "From every state, also after a crash of all workers: everything can end, with the right "
@@ -81,7 +80,7 @@ commands::Scope scope_of_orders(const purchases::Bounds& bounds,
 }
 
 std::unique_ptr<Purchases> merged_model(const purchases::Bounds& bounds,
-                                        const commands::Proving& how) {
+                                        const search::Proving& how) {
   constexpr std::uint64_t kLooksEvery = 64;
   terminal::ProgressLine line(how.is_quiet);
   std::uint64_t done = 0;
@@ -90,14 +89,14 @@ std::unique_ptr<Purchases> merged_model(const purchases::Bounds& bounds,
       return true;
     }
     line.show(0, 1, fmt::format("one buyer alone, {} states", done));
-    commands::Proof ignored;
+    search::Proof ignored;
     return !how.stops(ignored) && exhaustive::resident_bytes(getpid()) <= how.memory_bytes;
   };
   return std::make_unique<Purchases>(bounds, purchases::Reductions(), go_on);
 }
 
 void refuse_if_too_large(const Purchases& model, const purchases::Bounds& bounds,
-                         const commands::Proving& how) {
+                         const search::Proving& how) {
   if (model.memory_least_bytes() > static_cast<double>(how.memory_bytes) ||
       model.states_least() > static_cast<double>(exhaustive::Graph::kStatesMax)) {
     throw faults::InputError(fmt::format(
@@ -109,8 +108,8 @@ void refuse_if_too_large(const Purchases& model, const purchases::Bounds& bounds
 }
 
 // If it ends early, `proof` says why.
-exhaustive::Result search_within_limits(Purchases& model, const commands::Proving& how,
-                                        terminal::ProgressLine& line, commands::Proof& proof) {
+exhaustive::Result search_within_limits(Purchases& model, const search::Proving& how,
+                                        terminal::ProgressLine& line, search::Proof& proof) {
   const auto go_on = [&](const exhaustive::Counts& counts) {
     const auto all = std::max(counts.states, static_cast<std::uint64_t>(model.states_least()));
     line.show(counts.checked, all, fmt::format("depth {}, {} states", counts.depth, counts.states));
@@ -128,10 +127,10 @@ exhaustive::Result search_within_limits(Purchases& model, const commands::Provin
   return result;
 }
 
-commands::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bounds& bounds,
-                             const commands::System& system, const commands::Proving& how) {
-  commands::Proof proof{"every order of events", to_string(bounds), to_json(bounds),
-                        scope_of_orders(bounds, {})};
+search::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bounds& bounds,
+                           const runs::System& system, const search::Proving& how) {
+  search::Proof proof{"every order of events", to_string(bounds), to_json(bounds),
+                      scope_of_orders(bounds, {})};
   if (how.stops(proof)) {
     return proof;
   }
@@ -168,7 +167,7 @@ commands::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::
     proof.message = result.failure->message;
     proof.file = save_path(bounds, result, how.findings);
     proof.explanation = path_explanation(*model, bounds, result) + "Replay         " +
-                        commands::quoted(system.program) + " replay " +
+                        commands::quoted(system.about.program) + " replay " +
                         commands::quoted(proof.file) + "\n";
   }
   return proof;
@@ -213,9 +212,9 @@ std::vector<std::string> events_left_out(const std::set<std::string>& kinds) {
   return types;
 }
 
-std::function<commands::Proof()> search_of_orders(const purchases::Bounds& bounds,
-                                                  const commands::System& system,
-                                                  const commands::Proving& how, bool checks_size) {
+std::function<search::Proof()> search_of_orders(const purchases::Bounds& bounds,
+                                                const runs::System& system,
+                                                const search::Proving& how, bool checks_size) {
   const auto model = std::make_shared<std::unique_ptr<Purchases>>();
   if (checks_size) {
     *model = merged_model(bounds, how);

@@ -6,7 +6,8 @@
 #include <string>
 
 #include "properties/purchases/bounds.h"
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 
 namespace cli {
 
@@ -19,8 +20,8 @@ std::vector<std::string> events_left_out(const std::set<std::string>& kinds);
 // `checks_size`:
 // first find out whether it can fit, which takes some seconds. Ownership: `how` and `system`
 // outlive the result. Errors: faults::InputError if it cannot.
-std::function<commands::Proof()> search_of_orders(const purchases::Bounds& bounds,
-                                                  const commands::System& system,
-                                                  const commands::Proving& how, bool checks_size);
+std::function<search::Proof()> search_of_orders(const purchases::Bounds& bounds,
+                                                const runs::System& system,
+                                                const search::Proving& how, bool checks_size);
 
 }  // namespace cli

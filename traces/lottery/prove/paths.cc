@@ -1,5 +1,6 @@
 #include "traces/lottery/prove/paths.h"
 
+#include <CLI/CLI.hpp>
 #include <filesystem>
 
 #include "properties/catalogue.h"
@@ -8,7 +9,9 @@
 #include "traces/commands/words.h"
 #include "traces/conclusion.h"
 #include "traces/lottery/bugs/planted.h"
+#include "traces/reader.h"
 #include "traces/story/json.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
 #include "traces/writer.h"
@@ -16,7 +19,7 @@
 namespace cli {
 namespace {
 
-constexpr const char* kPathFormat = "drawproof-path";
+using traces::kPathFormat;
 constexpr std::int64_t kPathVersion = 1;
 constexpr std::size_t kPathEventsMax = 1000;
 

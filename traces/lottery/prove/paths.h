@@ -6,8 +6,11 @@
 #include <string>
 
 #include "properties/purchases/bounds.h"
-#include "traces/commands/system.h"
 #include "traces/exhaustive/search.h"
+
+namespace CLI {
+class App;
+}
 
 namespace cli {
 

@@ -10,13 +10,13 @@
 
 namespace cli {
 
-commands::FaultSpace scene_space_of(const runs::System& system, const properties::Scenario& scene,
-                                    std::uint64_t seed) {
+runs::FaultSpace scene_space_of(const runs::System& system, const properties::Scenario& scene,
+                                std::uint64_t seed) {
   Recipe recipe = aimed_recipe(scene, seed, {});
   for (std::size_t mood = 0; mood < scene.moods.size(); ++mood) {
     recipe.plan.faults[mood].for_ms = faults::kDay_ms;  // also when a fault prolongs the run
   }
-  commands::FaultSpace space;
+  runs::FaultSpace space;
   space.recipe = trace_of(recipe, {});
   space.bounds = scene.name;
   space.bounds_json = {{"scenario", scene.name}};

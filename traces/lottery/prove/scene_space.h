@@ -7,7 +7,7 @@
 namespace cli {
 
 // REQUIRES: the scenario is not mixed.
-commands::FaultSpace scene_space_of(const runs::System& system, const properties::Scenario& scene,
-                                    std::uint64_t seed);
+runs::FaultSpace scene_space_of(const runs::System& system, const properties::Scenario& scene,
+                                std::uint64_t seed);
 
 }  // namespace cli

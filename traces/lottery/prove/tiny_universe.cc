@@ -39,7 +39,7 @@ Recipe recipe_within(const UniverseBounds& bounds, std::uint64_t seed) {
 }
 
 // Each request of each intent is sent twice: at once, and when the first is on its way.
-void add_repeats(const properties::Workload& workload, commands::FaultSpace& space) {
+void add_repeats(const properties::Workload& workload, runs::FaultSpace& space) {
   for (std::size_t user = 0; user < workload.users.size(); ++user) {
     for (std::size_t intent = 0; intent < workload.users[user].intents.size(); ++intent) {
       const auto add = [&](const std::string& what, std::int64_t after_ms, const auto& change) {
@@ -67,13 +67,13 @@ void add_repeats(const properties::Workload& workload, commands::FaultSpace& spa
 
 }  // namespace
 
-commands::FaultSpace fault_space_of(const UniverseBounds& bounds, std::uint64_t seed) {
+runs::FaultSpace fault_space_of(const UniverseBounds& bounds, std::uint64_t seed) {
   const Recipe recipe = recipe_within(bounds, seed);
   const properties::Scenario& scenario = recipe.scenario;
   const auto counted = [](std::int64_t count, const char* word) {
     return fmt::format("{} {}{}", count, word, count == 1 ? "" : "s");
   };
-  commands::FaultSpace space;
+  runs::FaultSpace space;
   space.recipe = trace_of(recipe, {});
   space.bounds = fmt::format("{}: {}, {}, {}{}, {}", scenario.name,
                              counted(scenario.users, "buyer"), counted(scenario.capacity, "ticket"),

@@ -5,7 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 
 namespace cli {
 
@@ -19,6 +20,6 @@ struct UniverseBounds {
 };
 
 // Errors: faults::InputError.
-commands::FaultSpace fault_space_of(const UniverseBounds& bounds, std::uint64_t seed);
+runs::FaultSpace fault_space_of(const UniverseBounds& bounds, std::uint64_t seed);
 
 }  // namespace cli

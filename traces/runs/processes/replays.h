@@ -14,8 +14,9 @@
 #include <string>
 #include <vector>
 
+#include "traces/live_run.h"
 #include "traces/runs/processes/channel.h"
-#include "traces/shrink/shrinking.h"
+#include "traces/trace.h"
 
 namespace traces {
 

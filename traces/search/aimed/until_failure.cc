@@ -1,6 +1,5 @@
 #include "traces/search/aimed/until_failure.h"
 
-#include "traces/runs/subject.h"
 #include "traces/search/aimed/rounds.h"
 #include "traces/search/seeds/tally.h"
 #include "traces/terminal/progress.h"
@@ -11,8 +10,8 @@ namespace search {
 AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs,
                              const commands::SweepOptions& options,
                              const commands::OnRun& on_failure) {
-  fuzz::AimedRounds rounds(*system.aiming, {.share = {.most_runs = most_runs},
-                                            .repeat_percent = options.repeat_percent});
+  fuzz::AimedRounds rounds(*system.about.aiming, {.share = {.most_runs = most_runs},
+                                                  .repeat_percent = options.repeat_percent});
   runs::Queue queue(system, queue_options_of(options));
   terminal::ProgressLine line(false);
   Tally tally;
@@ -42,8 +41,7 @@ AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs
     const fuzz::Task& task = failed->done.first.task;
     std::vector<fuzz::Failure> failures = failures_of(failed->done);
     if (failed->has_died()) {
-      all.trace_of_dead =
-          runs::subject_of(borrowed(system)).trace_of_dead(task, failures.front().message);
+      all.trace_of_dead = runs::trace_of_dead(system, task, failures.front().message);
     } else {
       on_failure(failed->done, failures);
     }

@@ -14,7 +14,7 @@ namespace {
 
 using commands::Census;
 using commands::Disturbance;
-using commands::FaultSpace;
+using runs::FaultSpace;
 
 const char* kind_of(const faults::Fault& fault) {
   if (fault.kind == faults::Kind::setting || answers_with_error(fault)) {
@@ -77,10 +77,10 @@ FaultSpace::Calls calls_of(const runs::System& system, std::shared_ptr<const aim
   return {.targets = std::move(targets), .for_pairs = std::move(for_pairs), .watch = watch};
 }
 
-std::optional<Census> take_census_of_calls(const commands::System& system,
+std::optional<Census> take_census_of_calls(const runs::System& system,
                                            const FaultSpace::Calls& calls,
-                                           const traces::Trace& recipe,
-                                           const commands::Proving& how, bool is_for_pairs) {
+                                           const traces::Trace& recipe, const Proving& how,
+                                           bool is_for_pairs) {
   const aim::Targets& targets = is_for_pairs ? *calls.for_pairs : *calls.targets;
   const auto watch = [&] {
     aim::Seen seen;

@@ -8,15 +8,14 @@ namespace search {
 
 // Makes a space of aimed faults for any system that reports its calls. Pairs strike only the calls
 // of `for_pairs`. Ownership: `system` outlives the result.
-commands::FaultSpace::Calls calls_of(const runs::System& system,
-                                     std::shared_ptr<const aim::Targets> targets,
-                                     std::shared_ptr<const aim::Targets> for_pairs);
+runs::FaultSpace::Calls calls_of(const runs::System& system,
+                                 std::shared_ptr<const aim::Targets> targets,
+                                 std::shared_ptr<const aim::Targets> for_pairs);
 
 // Runs the recipe in another process. Null: that died.
-std::optional<commands::Census> take_census_of_calls(const commands::System& system,
-                                                     const commands::FaultSpace::Calls& calls,
+std::optional<commands::Census> take_census_of_calls(const runs::System& system,
+                                                     const runs::FaultSpace::Calls& calls,
                                                      const traces::Trace& recipe,
-                                                     const commands::Proving& how,
-                                                     bool is_for_pairs);
+                                                     const Proving& how, bool is_for_pairs);
 
 }  // namespace search

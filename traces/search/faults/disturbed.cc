@@ -37,8 +37,9 @@ faults::Json notes_on(const traces::LiveRun& run, std::size_t known) {
 }
 
 // The work of a run. Its text is a line with those notes, and the trace.
-std::function<std::string()> run_noting_strikes(const System& system, const traces::Trace& recipe,
-                                                std::size_t known, traces::RunHow how) {
+std::function<std::string()> run_noting_strikes(const runs::System& system,
+                                                const traces::Trace& recipe, std::size_t known,
+                                                traces::RunHow how) {
   const auto notes = std::make_shared<faults::Json>();
   how.between = [notes, known, inner = how.between](const traces::LiveRun& run, simnet::Time next) {
     if (inner) {
@@ -48,7 +49,7 @@ std::function<std::string()> run_noting_strikes(const System& system, const trac
       *notes = notes_on(run, known);
     }
   };
-  return [notes, work = system.run_of(recipe, how)] {
+  return [notes, work = runs::run_of(system, recipe, how)] {
     const std::string trace = work();
     return story::dumped(*notes) + "\n" + trace;
   };
@@ -90,7 +91,7 @@ traces::Trace disturbed(traces::Trace recipe, const Disturbance& by) {
   return recipe;
 }
 
-std::optional<std::size_t> first_to_fail(const System& system, const traces::Trace& recipe,
+std::optional<std::size_t> first_to_fail(const runs::System& system, const traces::Trace& recipe,
                                          std::span<const Disturbance* const> all,
                                          unsigned limit_s) {
   traces::BlindSpots unused;
@@ -99,7 +100,7 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
 
 // Where runs can be forked, one run has all the faults in its plan. Just before each, a copy
 // withdraws all later ones and goes on to its end, and the run itself withdraws this one.
-std::optional<std::size_t> first_to_fail(const System& system, const traces::Trace& recipe,
+std::optional<std::size_t> first_to_fail(const runs::System& system, const traces::Trace& recipe,
                                          std::span<const Disturbance* const> all, unsigned limit_s,
                                          traces::BlindSpots& spots) {
   const traces::RunHow how{.stop_when_unsafe = true, .heeds_interrupts = false};
@@ -115,7 +116,7 @@ std::optional<std::size_t> first_to_fail(const System& system, const traces::Tra
   };
   traces::Replays replays(
       {.run = run_all, .how = how, .forks = true, .limit_s = limit_s, .answer = withdraw_range});
-  bool forks = system.may_fork;
+  bool forks = system.about.forking != runs::Forking::nothing;
   std::size_t place = known;
   for (std::size_t i = 0; i < all.size(); ++i) {
     std::optional<std::string> text;

@@ -15,16 +15,15 @@ namespace {
 
 using commands::Census;
 using commands::Disturbance;
-using commands::FaultSpace;
-using commands::Proving;
+using input::kHolds;
 using runs::BatchReport;
-using terminal::kHolds;
+using runs::FaultSpace;
 
 constexpr std::size_t kRunsPerBatch = 32;
 
 class FaultSearch final : public Search {
  public:
-  FaultSearch(const commands::System& system, const FaultSpace& space, const Proving& how,
+  FaultSearch(const runs::System& system, const FaultSpace& space, const Proving& how,
               bool has_pairs)
       : system_(system), space_(space), how_(how), has_pairs_(has_pairs), line_(how.is_quiet) {
     describe();
@@ -77,7 +76,7 @@ class FaultSearch final : public Search {
     }
     all_ = std::move(census->faults);
     if (all_.empty()) {
-      proof_.code = has_pairs_ ? kHolds : terminal::kInconclusive;
+      proof_.code = has_pairs_ ? kHolds : input::kInconclusive;
       proof_.message = fmt::format("in this time the run has nothing {}",
                                    has_pairs_ ? "on a causal path" : "that a fault may strike");
       return;
@@ -106,7 +105,7 @@ class FaultSearch final : public Search {
 
   std::optional<Census> census_of(const traces::Trace& recipe, const Proving& how) const {
     return space_.calls ? take_census_of_calls(system_, *space_.calls, recipe, how, has_pairs_)
-                        : take_census(system_, space_, recipe, how, has_pairs_);
+                        : commands::take_census(system_, space_, recipe, how, has_pairs_);
   }
 
   void describe_calls() {
@@ -234,12 +233,12 @@ class FaultSearch final : public Search {
                        .bounds = proof_.bounds};
   }
 
-  const commands::System& system_;
+  const runs::System& system_;
   const FaultSpace& space_;
   const Proving& how_;
   const bool has_pairs_;
   terminal::ProgressLine line_;
-  commands::Proof proof_;
+  Proof proof_;
   std::optional<Counterexample> counterexample_;
   unsigned limit_s_ = 0;
   std::vector<Disturbance> all_;
@@ -251,11 +250,11 @@ class FaultSearch final : public Search {
 
 }  // namespace
 
-Searched every_fault(const commands::System& system, const FaultSpace& space, const Proving& how) {
+Searched every_fault(const runs::System& system, const FaultSpace& space, const Proving& how) {
   return FaultSearch(system, space, how, false).result();
 }
 
-Searched every_pair(const commands::System& system, const FaultSpace& space, const Proving& how) {
+Searched every_pair(const runs::System& system, const FaultSpace& space, const Proving& how) {
   return FaultSearch(system, space, how, true).result();
 }
 

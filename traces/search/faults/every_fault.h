@@ -3,15 +3,14 @@
 // ends at the first failure, which does not depend on the number of jobs.
 #pragma once
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 #include "traces/search/searched.h"
 
 namespace search {
 
-Searched every_fault(const commands::System& system, const commands::FaultSpace& space,
-                     const commands::Proving& how);
+Searched every_fault(const runs::System& system, const runs::FaultSpace& space, const Proving& how);
 // The second fault is one of the run that has the first.
-Searched every_pair(const commands::System& system, const commands::FaultSpace& space,
-                    const commands::Proving& how);
+Searched every_pair(const runs::System& system, const runs::FaultSpace& space, const Proving& how);
 
 }  // namespace search

@@ -46,7 +46,7 @@ Occasion occasion_in(const faults::Json& list) {
 // task before, so it is no occasion.
 class Counter {
  public:
-  Counter(simnet::World& world, const FaultSpace& space) : world_(world), space_(space) {
+  Counter(simnet::World& world, const runs::FaultSpace& space) : world_(world), space_(space) {
     for (const auto& host : world.hosts()) {  // the run may begin after a start-up
       const simnet::Disk* const disk = host->used_disk();
       hosts_[host->id()].all_calls = disk == nullptr ? 0 : disk->stats().calls;
@@ -115,14 +115,14 @@ class Counter {
   }
 
   simnet::World& world_;
-  const FaultSpace& space_;
+  const runs::FaultSpace& space_;
   simnet::Journal journal_;
   std::map<std::uint32_t, OfHost> hosts_;
 };
 
 class Disturber {
  public:
-  Disturber(const FaultSpace& space, const Proving& how, std::set<std::string> hosts)
+  Disturber(const runs::FaultSpace& space, const search::Proving& how, std::set<std::string> hosts)
       : space_(space), how_(how), hosts_(std::move(hosts)) {}
 
   void add_for_message(const Occasion& at) {
@@ -202,15 +202,15 @@ class Disturber {
     return is_allowed;
   }
 
-  const FaultSpace& space_;
-  const Proving& how_;
+  const runs::FaultSpace& space_;
+  const search::Proving& how_;
   const std::set<std::string> hosts_;
 };
 
 }  // namespace
 
-std::optional<Census> take_census(const System& system, const FaultSpace& space,
-                                  const traces::Trace& recipe, const Proving& how,
+std::optional<Census> take_census(const runs::System& system, const runs::FaultSpace& space,
+                                  const traces::Trace& recipe, const search::Proving& how,
                                   bool is_for_pairs) {
   const auto count = [&] {
     std::optional<Counter> counter;
@@ -220,7 +220,7 @@ std::optional<Census> take_census(const System& system, const FaultSpace& space,
         counter.emplace(live.world, space);
       }
     };
-    const std::string trace = system.run_of(recipe, run)();
+    const std::string trace = runs::run_of(system, recipe, run)();
     return counter.value().occasions.dump() + "\n" + trace;
   };
   const std::optional<std::string> text = runs::answer_to({.work = count}, terminal::interrupted);
@@ -230,7 +230,7 @@ std::optional<Census> take_census(const System& system, const FaultSpace& space,
   const std::size_t end = text->find('\n');
   const std::int64_t until_ms =
       std::min(how.until_ms, (recipe.scenario.at("duration_s").get<std::int64_t>() * 1000) - 1);
-  Disturber disturber(space, how, system.reader(recipe.scenario, "scenario").plan.hosts);
+  Disturber disturber(space, how, system.about.reader(recipe.scenario, "scenario").plan.hosts);
   for (const faults::Json& list : faults::Json::parse(text->substr(0, end))) {
     const Occasion at = occasion_in(list);
     if (at.at_ms >= how.from_ms && at.at_ms <= until_ms && (at.is_causal || !is_for_pairs)) {

@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
 
 namespace commands {
 
@@ -27,8 +28,8 @@ struct Census {
 // Runs the recipe in another process. Null: that died.
 // `is_for_pairs`: only messages about users, the answers to them, their tasks, and of such a task
 // only the last disk call.
-std::optional<Census> take_census(const System& system, const FaultSpace& space,
-                                  const traces::Trace& recipe, const Proving& how,
+std::optional<Census> take_census(const runs::System& system, const runs::FaultSpace& space,
+                                  const traces::Trace& recipe, const search::Proving& how,
                                   bool is_for_pairs);
 
 }  // namespace commands

@@ -12,12 +12,9 @@
 namespace search {
 namespace {
 
-using commands::Proof;
-
 constexpr int kMostFirstRuns = 3;
 
-orders::Order order_without_members(const aim::Targets& targets,
-                                    const commands::OrderBounds& bounds) {
+orders::Order order_without_members(const aim::Targets& targets, const OrderBounds& bounds) {
   orders::Order order{.clients = {}, .only = bounds.requests, .splits = true};
   for (const aim::Service& service : targets.services) {
     if (service.is_client || service.is_provider) {
@@ -28,7 +25,7 @@ orders::Order order_without_members(const aim::Targets& targets,
   return order;
 }
 
-std::string why_no_group(const orders::Record& record, const commands::OrderBounds& bounds) {
+std::string why_no_group(const orders::Record& record, const OrderBounds& bounds) {
   if (record.first_operation.empty()) {
     return "no service with the role client sends a request";
   }
@@ -186,15 +183,14 @@ class Meetings {
 }  // namespace
 
 std::vector<std::function<Searched()>> searches_of_orders(const runs::System& system,
-                                                          const commands::Proving& how,
-                                                          const commands::FaultSpace& space) {
-  const aim::Targets& targets = system.aiming->scenes.front();
-  const bool has_rows = how.orders.reduction == commands::Reduction::rows;
-  const orders::Steering steering{
-      .grain = has_rows ? calls::Grain::rows : calls::Grain::tables,
-      .at_once = how.orders.at_once,
-      .groups_need_conflicts = how.orders.reduction != commands::Reduction::none,
-      .longest_hold_ms = targets.longest_hold.count()};
+                                                          const Proving& how,
+                                                          const runs::FaultSpace& space) {
+  const aim::Targets& targets = system.about.aiming->scenes.front();
+  const bool has_rows = how.orders.reduction == Reduction::rows;
+  const orders::Steering steering{.grain = has_rows ? calls::Grain::rows : calls::Grain::tables,
+                                  .at_once = how.orders.at_once,
+                                  .groups_need_conflicts = how.orders.reduction != Reduction::none,
+                                  .longest_hold_ms = targets.longest_hold.count()};
   const auto shared = std::make_shared<OrderSpace>(
       OrderSpace{.system = system,
                  .how = how,

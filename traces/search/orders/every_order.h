@@ -10,10 +10,10 @@
 namespace search {
 
 // Makes the run that shows the requests. Of `space`, it takes the recipe and what is checked.
-// REQUIRES: System::has_orders. Ownership: `system` and `how` outlive the result. Errors:
-// faults::InputError if there are too many groups.
+// REQUIRES: System::play() honours Replay::steering. Ownership: `system` and `how` outlive the
+// result. Errors: faults::InputError if there are too many groups.
 std::vector<std::function<Searched()>> searches_of_orders(const runs::System& system,
-                                                          const commands::Proving& how,
-                                                          const commands::FaultSpace& space);
+                                                          const Proving& how,
+                                                          const runs::FaultSpace& space);
 
 }  // namespace search

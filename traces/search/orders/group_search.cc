@@ -75,7 +75,7 @@ class GroupSearch {
     } else if (is_whole && depth == Depth::complete && bounds_.has_faults && !group_.repetition) {
       try_faults();
     }
-    if (proof_.code == commands::kHolds && !counterexample_ && !gaps_.empty()) {
+    if (proof_.code == input::kHolds && !counterexample_ && !gaps_.empty()) {
       mark_incomplete(proof_, gaps_);
     }
     findings_.conflicting = space_.steering.conflicting_operations;
@@ -109,8 +109,7 @@ class GroupSearch {
   }
 
   exhaustive::Interleavings::Options options_for(std::optional<std::size_t> preemptions) const {
-    return {.reduces = bounds_.reduction != commands::Reduction::none,
-            .most_preemptions = preemptions};
+    return {.reduces = bounds_.reduction != Reduction::none, .most_preemptions = preemptions};
   }
 
   std::size_t at_most_one_preemption() const {
@@ -179,7 +178,7 @@ class GroupSearch {
     if (!search_with_each_victim() || !try_slow_calls()) {
       return false;
     }
-    if (bounds_.reduction == commands::Reduction::none) {
+    if (bounds_.reduction == Reduction::none) {
       return true;
     }
     const auto add_to_check = [this](const orders::Record& record) {
@@ -229,7 +228,7 @@ class GroupSearch {
       return false;
     } else if (const std::vector<std::size_t> turns = turns_of(record);
                std::ranges::mismatch(run.schedule.turns, turns).in1 != run.schedule.turns.end()) {
-      proof_.code = commands::kNonDeterminism;
+      proof_.code = input::kNonDeterminism;
       proof_.message = "two runs with the same first steps differ";
       return false;
     }
@@ -249,7 +248,7 @@ class GroupSearch {
 
   // Searches again with each smaller bound on preemptions.
   void report_shortest_failure(OrderRun best) {
-    commands::Proof shortening;
+    Proof shortening;
     for (std::size_t bound = 0; bound < exhaustive::preemptions_in(best.record.turns); ++bound) {
       space_.make_runs(order_, options_for(bound), shortening, [&best](OrderRun& run) {
         const bool fails = run.failing.has_value();
@@ -265,15 +264,15 @@ class GroupSearch {
     const std::string when =
         fmt::format("in an order with {} preemption{}{}{}", count, count == 1 ? "" : "s",
                     has_slow_call ? " and a slow call" : "",
-                    shortening.code == commands::kHolds ? "" : " (not all with fewer were tried)");
+                    shortening.code == input::kHolds ? "" : " (not all with fewer were tried)");
     counterexample_ = space_.counterexample(
         best.failing.value(), best.record.turns.empty() ? "in some order" : when, proof_);
   }
 
-  commands::FaultSpace fault_space_of(const Complete& complete) const {
+  runs::FaultSpace fault_space_of(const Complete& complete) const {
     orders::Order order = order_;
     order.turns = complete.turns;
-    commands::FaultSpace faults;
+    runs::FaultSpace faults;
     faults.recipe = with_order(space_.recipe, order);
     faults.bounds = fmt::format("{}, turns {}", proof_.bounds, fmt::join(order.turns, ""));
     faults.bounds_json = faults::Json::object();
@@ -285,7 +284,7 @@ class GroupSearch {
   void try_faults() {
     std::uint64_t runs = 0;
     for (const Complete& complete : reduced_.complete) {
-      commands::Proving how = space_.how;
+      Proving how = space_.how;
       how.shard = {};
       how.from_ms = complete.from_ms;
       how.until_ms = complete.until_ms;
@@ -306,10 +305,10 @@ class GroupSearch {
   }
 
   OrderSpace space_;  // a copy, whose steering grows
-  const commands::OrderBounds& bounds_;
+  const OrderBounds& bounds_;
   const orders::Group& group_;
   orders::Order order_;
-  commands::Proof proof_;
+  Proof proof_;
   Reduced reduced_;
   orders::ReductionCheck check_;
   orders::FinalStates states_;

@@ -58,7 +58,8 @@ std::optional<runs::Recipe> OrderSearch::next() {
   if (orders_.waiting() == 0) {
     return std::nullopt;
   }
-  const bool may_share = system_.may_fork && options_.recipe.plan.faults.empty();
+  const bool may_share =
+      system_.about.forking != runs::Forking::nothing && options_.recipe.plan.faults.empty();
   const std::size_t share = (orders_.waiting() + options_.jobs - 1) / options_.jobs;
   std::vector<exhaustive::Schedule>& schedules = started_.emplace_back();
   while (schedules.size() < (may_share ? std::min(share, kMostRunsTogether) : 1)) {

@@ -7,9 +7,9 @@ namespace search {
 
 namespace {
 
-bool search_orders(const OrderSpace& space, OrderSearch::Options options, commands::Proof& proof,
+bool search_orders(const OrderSpace& space, OrderSearch::Options options, Proof& proof,
                    const std::function<bool(OrderRun&)>& take) {
-  const commands::Proving& how = space.how;
+  const Proving& how = space.how;
   terminal::ProgressLine line(how.is_quiet);
   options.jobs = how.jobs == 0 ? terminal::processors() : how.jobs;
   OrderSearch search(space.system, std::move(options), [&](OrderRun& made) {
@@ -26,7 +26,7 @@ bool search_orders(const OrderSpace& space, OrderSearch::Options options, comman
   run(search, queue, {.go_on = go_on});
   line.clear();
   if (search.has_lost_a_run()) {
-    proof.code = commands::kInternalError;
+    proof.code = input::kInternalError;
     proof.message = "signal 9 (SIGKILL) has ended a run twice, perhaps for lack of memory";
   }
   return !is_stopped && !search.has_lost_a_run();
@@ -35,15 +35,14 @@ bool search_orders(const OrderSpace& space, OrderSearch::Options options, comman
 }  // namespace
 
 bool OrderSpace::make_runs(const orders::Order& of_group,
-                           const exhaustive::Interleavings::Options& options,
-                           commands::Proof& proof,
+                           const exhaustive::Interleavings::Options& options, Proof& proof,
                            const std::function<bool(OrderRun&)>& take) const {
   return search_orders(
       *this, {.recipe = recipe, .order = of_group, .steering = steering, .interleavings = options},
       proof, take);
 }
 
-bool OrderSpace::make_runs(const std::vector<orders::Order>& listed, commands::Proof& proof,
+bool OrderSpace::make_runs(const std::vector<orders::Order>& listed, Proof& proof,
                            const std::function<bool(OrderRun&)>& take) const {
   return listed.empty() ||
          search_orders(*this,
@@ -64,15 +63,15 @@ orders::Record OrderSpace::record_of(traces::Trace with_turns) const {
 }
 
 Counterexample OrderSpace::counterexample(traces::Trace failing, std::string when,
-                                          const commands::Proof& proof) const {
+                                          const Proof& proof) const {
   return {.recipe = std::move(failing),
           .when = std::move(when),
-          .kind = system.scenarios.front() + "-order",
+          .kind = system.about.scenarios.front().name + "-order",
           .bounds = proof.bounds};
 }
 
-void mark_incomplete(commands::Proof& proof, const std::set<std::string>& reasons) {
-  proof.code = commands::kInconclusive;
+void mark_incomplete(Proof& proof, const std::set<std::string>& reasons) {
+  proof.code = input::kInconclusive;
   proof.message = fmt::format("{}", fmt::join(reasons, "; "));
 }
 

@@ -13,26 +13,25 @@ namespace search {
 
 struct OrderSpace {
   const runs::System& system;
-  const commands::Proving& how;
+  const Proving& how;
   traces::Trace recipe;
   orders::Steering steering;
-  orders::Order order;    // without members
-  commands::Proof blank;  // with the title and the scope
+  orders::Order order;  // without members
+  Proof blank;          // with the title and the scope
 
-  const aim::Targets& targets() const { return system.aiming->scenes.front(); }
+  const aim::Targets& targets() const { return system.about.aiming->scenes.front(); }
   // Gives `take` each run, until it returns false or all are made. False: the search has been
   // stopped, and `proof` says why.
   bool make_runs(const orders::Order& of_group, const exhaustive::Interleavings::Options& options,
-                 commands::Proof& proof, const std::function<bool(OrderRun&)>& take) const;
+                 Proof& proof, const std::function<bool(OrderRun&)>& take) const;
   // The same for these orders, which take their own turns.
-  bool make_runs(const std::vector<orders::Order>& listed, commands::Proof& proof,
+  bool make_runs(const std::vector<orders::Order>& listed, Proof& proof,
                  const std::function<bool(OrderRun&)>& take) const;
   // Makes this run of an order again. Empty if it dies.
   orders::Record record_of(traces::Trace with_turns) const;
-  Counterexample counterexample(traces::Trace failing, std::string when,
-                                const commands::Proof& proof) const;
+  Counterexample counterexample(traces::Trace failing, std::string when, const Proof& proof) const;
 };
 
-void mark_incomplete(commands::Proof& proof, const std::set<std::string>& reasons);
+void mark_incomplete(Proof& proof, const std::set<std::string>& reasons);
 
 }  // namespace search

@@ -14,14 +14,13 @@ std::string brief_operation(const std::string& operation) {
 
 }  // namespace
 
-commands::Scope scope_of_orders(std::vector<std::string> checked,
-                                const commands::OrderBounds& bounds) {
-  commands::Scope scope{.checked = std::move(checked),
-                        .real = {},
-                        .modelled = {},
-                        .assumed = {"As in each proof of orders: "
-                                    "docs/explanation/orders.md#what-the-result-rests-on"},
-                        .left_out = {}};
+runs::Scope scope_of_orders(std::vector<std::string> checked, const OrderBounds& bounds) {
+  runs::Scope scope{.checked = std::move(checked),
+                    .real = {},
+                    .modelled = {},
+                    .assumed = {"As in each proof of orders: "
+                                "docs/explanation/orders.md#what-the-result-rests-on"},
+                    .left_out = {}};
   if (bounds.has_faults) {
     scope.modelled.emplace_back(
         "In each order, each kind of aimed fault strikes each call that writes, and of the others "
@@ -44,7 +43,7 @@ commands::Scope scope_of_orders(std::vector<std::string> checked,
   return scope;
 }
 
-void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
+void add_findings(runs::Scope& scope, const ScopeFindings& findings) {
   for (const std::string& operation : findings.with_stored_code) {
     scope.assumed.push_back("No other request runs inside the function or trigger of: " +
                             brief_operation(operation));
@@ -88,7 +87,7 @@ void add_findings(commands::Scope& scope, const ScopeFindings& findings) {
   }
 }
 
-void name_alike_groups(commands::Proof& proof, std::span<const orders::Group> alike) {
+void name_alike_groups(Proof& proof, std::span<const orders::Group> alike) {
   constexpr std::size_t kMostNamed = 12;
   std::vector<std::string> named;
   for (const orders::Group& group : alike) {
@@ -100,18 +99,17 @@ void name_alike_groups(commands::Proof& proof, std::span<const orders::Group> al
   if (alike.size() > named.size()) {
     named.push_back(fmt::format("and {} more", alike.size() - named.size()));
   }
-  if (!named.empty() && proof.code == commands::kHolds) {
+  if (!named.empty() && proof.code == input::kHolds) {
     proof.message = fmt::format("it stands for pairs that are alike: {}", fmt::join(named, ", "));
   }
 }
 
-void name_requests(commands::Proof& proof, const orders::Group& group,
-                   const commands::Proving& how) {
+void name_requests(Proof& proof, const orders::Group& group, const Proving& how) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < group.names.size(); ++i) {
     names.push_back(fmt::format("#{} {}", group.numbers.at(i), group.names[i]));
   }
-  const commands::OrderBounds& bounds = how.orders;
+  const OrderBounds& bounds = how.orders;
   proof.bounds = fmt::format("{}; seed {}", fmt::join(names, " | "), how.seed);
   proof.bounds_json = {{"requests", group.names},
                        {"numbers", group.numbers},

@@ -5,13 +5,13 @@
 #include <set>
 #include <span>
 
-#include "traces/commands/prove/prover.h"
+#include "traces/runs/system.h"
 #include "traces/search/orders/record.h"
+#include "traces/search/proving.h"
 
 namespace search {
 
-commands::Scope scope_of_orders(std::vector<std::string> checked,
-                                const commands::OrderBounds& bounds);
+runs::Scope scope_of_orders(std::vector<std::string> checked, const OrderBounds& bounds);
 
 // What the runs of a group have shown about its scope. The sets have operations.
 struct ScopeFindings {
@@ -26,13 +26,12 @@ struct ScopeFindings {
   bool has_background_calls = false;
   bool lacks_catalog = false;
 };
-void add_findings(commands::Scope& scope, const ScopeFindings& findings);
+void add_findings(runs::Scope& scope, const ScopeFindings& findings);
 
 // Says that the search stands for these groups too.
-void name_alike_groups(commands::Proof& proof, std::span<const orders::Group> alike);
+void name_alike_groups(Proof& proof, std::span<const orders::Group> alike);
 
 // Sets the bounds of the proof.
-void name_requests(commands::Proof& proof, const orders::Group& group,
-                   const commands::Proving& how);
+void name_requests(Proof& proof, const orders::Group& group, const Proving& how);
 
 }  // namespace search

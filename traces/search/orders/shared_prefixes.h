@@ -22,7 +22,7 @@ struct PassedRun {
 bool has_failed(traces::Outcome outcome, const orders::Record& record);
 
 // Returns a text for each schedule. `replay`: with a steering, whose schedule it sets. REQUIRES:
-// called in a worker; System::may_fork; no schedule is empty.
+// called in a worker; the system can fork; no schedule is empty.
 std::vector<std::string> play_together(const runs::System& system, runs::Replay replay,
                                        const std::vector<exhaustive::Schedule>& schedules);
 

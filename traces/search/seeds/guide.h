@@ -11,16 +11,11 @@
 #include <vector>
 
 #include "traces/runs/done.h"
+#include "traces/runs/search_mode.h"
 #include "traces/search/seeds/corpus.h"
 
 namespace fuzz {
 
-enum class SearchMode : std::uint8_t {
-  seeds,     // one after the other, without a Guide
-  branches,  // from any time of any seed that has run
-  guided,    // from rare features
-  aimed,     // faults at each call site (../aimed/rounds.h), then as `guided`
-};
 std::string_view to_string(SearchMode mode);
 std::optional<SearchMode> search_mode_from(std::string_view word);
 

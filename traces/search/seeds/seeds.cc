@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "traces/fuzz/quota_names.h"
+#include "traces/runs/divergence.h"
 #include "traces/search/seeds/schedule.h"
 #include "traces/search/seeds/tally.h"
 #include "traces/text.h"
@@ -54,30 +55,20 @@ std::vector<std::string> missed_quotas(std::vector<runs::Quota> quotas,
 
 commands::Swept sweep(const runs::System& system, const commands::SweepOptions& options,
                       const commands::OnRun& on_run) {
-  const auto reword = [&](const fuzz::Done& done, std::vector<fuzz::Failure>& failures) {
-    for (fuzz::Failure& failure : failures) {
-      if (failure.cause.kind == fuzz::Kind::non_determinism) {
-        const std::string where = system.where_runs_differ(done.first.task.seed);
-        // The checkpoints stay, because they are all that is known if the difference does not
-        // recur.
-        failure.message = where.empty() ? failure.message : where + " (" + failure.message + ")";
-      }
-    }
-    return !on_run || on_run(done, failures);
-  };
   runs::Queue queue(system, queue_options_of(options));
-  commands::Swept swept = sweep(queue, options, reword);
-  swept.missed = missed_quotas(system.quotas, swept);
-  return swept;
-}
-
-commands::Swept sweep(runs::Queue& queue, const commands::SweepOptions& options,
-                      const commands::OnRun& on_run) {
   Seeds seeds(options);
   Tally tally;
   const auto count = [&](const runs::Run& run) {
     std::vector<fuzz::Failure> failures = failures_of(run.done);
-    const bool goes_on = on_run(run.done, failures);
+    for (fuzz::Failure& failure : failures) {
+      if (failure.cause.kind == fuzz::Kind::non_determinism) {
+        // The checkpoints stay, because they are all that is known if the difference does not
+        // recur.
+        failure.message =
+            divergence_of_seed(system, run.done.first.task) + " (" + failure.message + ")";
+      }
+    }
+    const bool goes_on = !on_run || on_run(run.done, failures);
     tally.add(run.done, failures);
     return goes_on;
   };
@@ -90,6 +81,7 @@ commands::Swept sweep(runs::Queue& queue, const commands::SweepOptions& options,
   run_keeping_failures(seeds, queue, {.on_run = count, .go_on = show_progress});
   commands::Swept swept = tally.swept();
   swept.seeds = tally.runs();
+  swept.missed = missed_quotas(system.about.quotas, swept);
   return swept;
 }
 

@@ -8,13 +8,9 @@
 
 namespace search {
 
-// Also checks System::quotas, and says where two runs of a seed differ. `on_run` may be empty.
-// Errors, also below: std::runtime_error if the system cannot start a process.
+// Also checks Description::quotas, and says where two runs of a seed differ. `on_run` may be empty.
+// Errors: std::runtime_error if the system cannot start a process.
 commands::Swept sweep(const runs::System& system, const commands::SweepOptions& options,
-                      const commands::OnRun& on_run);
-
-// Only the runs.
-commands::Swept sweep(runs::Queue& queue, const commands::SweepOptions& options,
                       const commands::OnRun& on_run);
 
 }  // namespace search

@@ -1,4 +1,4 @@
-// The options and the result of a sweep over seeds. sweep_seeds() adapts to seeds.h.
+// The options and the result of a sweep over seeds.
 #pragma once
 
 #include <cstdint>
@@ -9,26 +9,9 @@
 #include <vector>
 
 #include "traces/runs/done.h"
-#include "traces/runs/worker.h"
 #include "traces/trace.h"
 
 namespace commands {
-
-// What a system counts of a run, beside its verdict.
-struct Counted {
-  std::uint64_t events = 0;
-  std::int64_t virtual_us = 0;
-  std::map<faults::Kind, std::uint64_t> struck;
-  fuzz::Counts probes;
-  std::vector<std::string> violated;  // properties
-  std::vector<traces::Checkpoint> checkpoints;
-  std::set<std::string> idle = {};  // properties that had nothing to judge
-};
-
-// What the process of a run hands to its sweep or campaign. `trace` is called only if the run has
-// failed or is `compared` with a second one; it may be null.
-fuzz::Result result_of(const traces::Verdict& verdict, Counted counted, bool compared,
-                       const std::function<traces::Trace()>& trace);
 
 struct SweepOptions {
   std::uint64_t first = 1;
@@ -55,6 +38,12 @@ struct Finding {
   std::string found_by = {};  // the run that has failed, in words, if it is not that of a seed
 };
 
+// The seeds that violate one property, whether or not it was their first violation.
+struct Violated {
+  std::uint64_t seeds = 0;
+  std::uint64_t first = 0;
+};
+
 struct Swept {
   std::uint64_t seeds = 0;  // that have run
   std::uint64_t events = 0;
@@ -65,7 +54,9 @@ struct Swept {
   fuzz::Counts reached = {};  // in how many seeds each probe or situation was
   std::string found_by = {};  // that of the first finding that has one
   traces::BlindSpots blind_spots = {};
-  std::uint64_t undecided_runs = 0;  // as in fuzz::Evidence
+  std::uint64_t undecided_runs = 0;               // as in fuzz::Evidence
+  fuzz::Counts hits = {};                         // how often each probe was reached, in all runs
+  std::map<std::string, Violated> violated = {};  // by property
 };
 
 // Sees each run, in the order of the seeds, and may reword its failures. False ends the sweep.
@@ -73,8 +64,5 @@ using OnRun = std::function<bool(const fuzz::Done&, std::vector<fuzz::Failure>&)
 
 // Adds the runs of another search. Of two findings with one cause, that of `to` stays.
 void add(Swept& to, Swept more);
-
-// Errors: std::runtime_error if the system cannot start a process.
-Swept sweep_seeds(fuzz::Subject subject, const SweepOptions& options, const OnRun& on_run);
 
 }  // namespace commands

@@ -5,13 +5,17 @@ namespace {
 
 using commands::Finding;
 
-void count_run(commands::Swept& swept, const fuzz::Result& result) {
+void count_run(commands::Swept& swept, std::uint64_t seed, const fuzz::Result& result) {
   swept.events += result.events;
   traces::add(swept.blind_spots, result.blind_spots);
   swept.undecided_runs +=
       has_kind(result.blind_spots, traces::BlindSpot::Kind::undecided_rows) ? 1 : 0;
   for (const auto& [probe, times] : result.probes) {
     ++swept.reached[probe];
+    swept.hits[probe] += times;
+  }
+  for (const std::string& property : result.violated) {
+    ++swept.violated.try_emplace(property, commands::Violated{.first = seed}).first->second.seeds;
   }
   for (const auto& [kind, times] : result.faults) {
     swept.faults += times;
@@ -37,7 +41,7 @@ void count_failure(Finding& finding, const fuzz::Failure& failure, const fuzz::E
 void Tally::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures) {
   ++runs_;
   if (run.first.result) {
-    count_run(swept_, *run.first.result);
+    count_run(swept_, run.first.task.seed, *run.first.result);
   }
   for (const fuzz::Failure& failure : failures) {
     count_failure(findings_[failure.cause], failure, run.first);
@@ -56,7 +60,7 @@ runs::Queue::Options queue_options_of(const commands::SweepOptions& options) {
   return {.jobs = options.jobs,
           .hang_after_us =
               options.hang_after_us == 0 ? options.hang_after_s * 1'000'000 : options.hang_after_us,
-          .repeats_from_second_0 = options.repeat_percent == 100,
+          .repeats = {.begin_at_second_0 = options.repeat_percent == 100},
           .interrupted = options.interrupted};
 }
 

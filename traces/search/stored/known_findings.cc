@@ -5,6 +5,7 @@
 #include <fstream>
 #include <set>
 
+#include "traces/commands/system_words.h"
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
 #include "traces/fuzz/reports.h"
@@ -12,6 +13,7 @@
 #include "traces/search/search.h"
 #include "traces/search/seeds/sweep.h"
 #include "traces/search/stored/retry.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
@@ -28,7 +30,7 @@ void set_failure(fuzz::FindingView& view, const fuzz::Cause& cause, const std::s
 }
 
 // What the trace says of itself. Null: it is of no failure.
-std::optional<KnownFinding> recorded_in(const System& system, const std::string& file,
+std::optional<KnownFinding> recorded_in(const runs::System& system, const std::string& file,
                                         const traces::Trace& trace) {
   KnownFinding known;
   fuzz::FindingView& view = known.examined.finding;
@@ -42,11 +44,10 @@ std::optional<KnownFinding> recorded_in(const System& system, const std::string&
   std::ifstream mark(fixed_mark_of(file));
   std::getline(mark, known.fixed_by);
   std::getline(mark, known.fingerprint);
-  const std::string differs(to_string(fuzz::Kind::non_determinism));
   if (const std::optional<fuzz::Cause> cause = cause_of(trace.verdict)) {
     set_failure(view, *cause, trace.verdict.message);
     known.examined.causes.push_back(*cause);
-  } else if (std::filesystem::path(file).filename() == system.trace_name(differs, trace.seed)) {
+  } else if (is_of_non_determinism(file)) {
     view.cause.kind = fuzz::Kind::non_determinism;
   } else {
     return std::nullopt;
@@ -97,15 +98,16 @@ bool is_of_aimed_search(const traces::Trace& trace) {
 
 // Whether a campaign with these scenarios could make the run. `run` keeps its traces in the same
 // folder, also those with a plan that nothing has to survive.
-bool is_of_scenarios(const System& system, const std::string& file, const std::string& folder,
+bool is_of_scenarios(const runs::System& system, const std::string& file, const std::string& folder,
                      const std::vector<std::string>& scenarios) {
   return std::ranges::any_of(scenarios, [&](const std::string& scenario) {
     if (std::filesystem::path(file).parent_path() != folder_of(folder, scenario)) {
       return false;
     }
     try {
-      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.reader);
-      const traces::Trace drawn = system.parse(system.trace_of_dead(scenario, whole.seed, "dead"));
+      const traces::Trace whole = traces::read_trace_file(whole_file(file), system.about.reader);
+      const traces::Trace drawn = 
+          runs::drawn_apart(*system.select({.scenarios = {scenario}}), {.seed = whole.seed});
       const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
       return is_of_aimed_search(whole) || (whole.scenario == drawn.scenario &&
                                            (is_branch || whole.plan.faults == drawn.plan.faults));
@@ -126,7 +128,7 @@ void replace_trace(const fuzz::FindingView& finding, const traces::Trace& trace)
 // Runs each trace once, and decides in their order whether it still fails.
 class KnownRuns final : public search::Search {
  public:
-  KnownRuns(const System& system, std::vector<KnownTrace> traces, std::size_t jobs, std::FILE* out,
+  KnownRuns(const runs::System& system, std::vector<KnownTrace> traces, std::size_t jobs, std::FILE* out,
             KnownFindings& known)
       : system_(system), traces_(std::move(traces)), jobs_(jobs), out_(out), known_(known) {}
 
@@ -155,7 +157,7 @@ class KnownRuns final : public search::Search {
   void decide(KnownTrace& each, const runs::Run* run) {
     // A trace of other hosts has none.
     const bool has_verdict = run != nullptr && (run->has_died() || run->trace);
-    if (terminal::interrupted() || (!has_verdict && each.needs_run && !system_.retries_traces)) {
+    if (terminal::interrupted() || (!has_verdict && each.needs_run && !system_.about.project)) {
       return;
     }
     if (has_verdict) {
@@ -182,7 +184,7 @@ class KnownRuns final : public search::Search {
     }
   }
 
-  const System& system_;
+  const runs::System& system_;
   std::vector<KnownTrace> traces_;
   const std::size_t jobs_;
   std::FILE* const out_;
@@ -200,16 +202,16 @@ std::string folder_of(const std::string& findings, const std::string& scenario) 
 
 std::optional<fuzz::Cause> cause_of(const traces::Verdict& verdict) {
   if (verdict.outcome == traces::Outcome::aborted && !verdict.whole && verdict.digest == 0) {
-    // Its process died (System::trace_of_dead).
+    // Its process died (runs::trace_of_dead).
     return fuzz::Cause{fuzz::kind_of_death(verdict), "", "", fuzz::shape_of(verdict.message)};
   }
   fuzz::Ending ending;
-  ending.result = result_of(verdict, {}, false, nullptr);
+  ending.result = runs::result_of(verdict, {}, false, nullptr);
   const std::optional<fuzz::Failure> failure = failure_of(ending);
   return failure ? std::optional(failure->cause) : std::nullopt;
 }
 
-std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
+std::optional<traces::Trace> retry_known(const runs::System& system, const traces::Trace& trace,
                                          std::size_t jobs, KnownFinding& known) {
   fuzz::FindingView& finding = known.examined.finding;
   const Retried now = search::retry(system, trace, jobs, known.fingerprint);
@@ -237,7 +239,7 @@ std::set<std::string> KnownFindings::outdated() const {
   return files;
 }
 
-KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
+KnownFindings try_known_findings(const runs::System& system, const std::string& folder, std::size_t jobs,
                                  std::FILE* out, const KnownChoice& choice) {
   KnownFindings known;
   std::vector<KnownTrace> to_try;
@@ -248,7 +250,7 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
     }
     try {
       traces::Trace trace = system.read(file);
-      const bool is_own = !system.commit.empty() && trace.made_by.commit == system.commit;
+      const bool is_own = !system.about.commit.empty() && trace.made_by.commit == system.about.commit;
       const std::optional<KnownFinding> finding = recorded_in(system, file, trace);
       if (!finding || choice.except.contains(whole_file(file))) {
         continue;
@@ -277,12 +279,12 @@ KnownFindings try_known_findings(const System& system, const std::string& folder
   return known;
 }
 
-std::string fixer_of(const System& system) {
-  return input::harmless(system.build() + " " + terminal::commit_in_ci());
+std::string fixer_of(const runs::System& system) {
+  return input::harmless(build_of(system.about) + " " + terminal::commit_in_ci());
 }
 
 // A mark that cannot be written only makes the next campaign report the fix again.
-void remember_fixes(const System& system, const KnownFindings& known,
+void remember_fixes(const runs::System& system, const KnownFindings& known,
                     const fuzz::Overview& overview) {
   std::error_code error;
   for (const fuzz::FindingView& failing : known.failing) {

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 #include "traces/fuzz/kinship.h"
 
 namespace commands {
@@ -45,19 +45,19 @@ struct KnownChoice {
 // Runs the traces in `folder` and in the folders below it, and tells on `out`, unless that is null,
 // which still fail. Of a trace and its small version only the small one counts. `jobs`: how many at
 // the same time. REQUIRES: this process has never made a universe.
-KnownFindings try_known_findings(const System& system, const std::string& folder, std::size_t jobs,
+KnownFindings try_known_findings(const runs::System& system, const std::string& folder, std::size_t jobs,
                                  std::FILE* out, const KnownChoice& choice = {});
 
 // For a trace that holds now (retry.h). Sets `known.now`.
 // Returns the run near it that fails, if there is one.
-std::optional<traces::Trace> retry_known(const System& system, const traces::Trace& trace,
+std::optional<traces::Trace> retry_known(const runs::System& system, const traces::Trace& trace,
                                          std::size_t jobs, KnownFinding& known);
 
 // The build, and the commit in CI, because the build of a trial does not cover its guests.
-std::string fixer_of(const System& system);
+std::string fixer_of(const runs::System& system);
 
 // Marks the traces of Overview::fixed, and removes the marks of what fails again.
-void remember_fixes(const System& system, const KnownFindings& known,
+void remember_fixes(const runs::System& system, const KnownFindings& known,
                     const fuzz::Overview& overview);
 
 // Where a campaign keeps the traces of a scenario.

@@ -9,6 +9,7 @@
 #include "traces/search/search.h"
 #include "traces/search/stored/call_sites.h"
 #include "traces/search/stored/neighbours.h"
+#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -114,7 +115,7 @@ class NearRuns final : public Search {
 
 class Retrier {
  public:
-  Retrier(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
+  Retrier(const runs::System& system, const traces::Trace& trace, std::size_t jobs,
           const std::string& fingerprint)
       : system_(system),
         stored_(trace),
@@ -126,10 +127,10 @@ class Retrier {
     if (const std::string gone = fit_hosts(recipe); !gone.empty()) {
       return without_run("the machine " + gone + " no longer exists");
     }
-    system_.prepare_runs_of(recipe);
+    system_.prepare(&recipe);
     // Each round aims one fault again. The next one may need that to strike.
     for (std::size_t rounds = 2 * recipe.plan.faults.size();; --rounds) {
-      const std::optional<commands::Rerun> run = rerun_with_calls(system_, recipe);
+      const std::optional<commands::Rerun> run = commands::rerun_with_calls(system_, recipe);
       if (!run) {
         return died(recipe);
       }
@@ -181,9 +182,21 @@ class Retrier {
                                    : result(Retried::Result::fails, as_dead_run(recipe), "");
   }
 
+  // As in a scenario. Null: the system's hosts are those of any trace, or it cannot draw a seed.
+  faults::Json present_hosts() const {
+    if (!system_.about.scenario_directory.empty()) {
+      return {};
+    }
+    const auto hosts = [this] {
+      return story::dumped(system_.draw({.seed = 1}).scenario.value("hosts", faults::Json()));
+    };
+    return faults::Json::parse(
+        traces::Apart(hosts, runs::hang_limit().seconds()).wait().value_or("null"));
+  }
+
   // For services and replicas that were added or removed. Returns a machine that a fault lacks now.
   std::string fit_hosts(traces::Trace& recipe) const {
-    const faults::Json hosts = system_.present_hosts();
+    const faults::Json hosts = present_hosts();
     if (hosts.is_null() || hosts == recipe.scenario.at("hosts")) {
       return {};
     }
@@ -369,7 +382,7 @@ class Retrier {
     return made;
   }
 
-  const commands::System& system_;
+  const runs::System& system_;
   const traces::Trace& stored_;
   const std::size_t jobs_;
   const std::string& known_fingerprint_;
@@ -397,7 +410,7 @@ const char* Retried::status() const {
   return kNames.at(static_cast<std::size_t>(result));
 }
 
-Retried retry(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
+Retried retry(const runs::System& system, const traces::Trace& trace, std::size_t jobs,
               const std::string& fingerprint) {
   return Retrier(system, trace, jobs, fingerprint).decide();
 }

@@ -7,7 +7,7 @@
 // Limit: "fixed" is about these runs. The mistake may still show under another fault.
 #pragma once
 
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace search {
 
@@ -31,7 +31,7 @@ struct Retried {
 // `jobs`: how many runs it makes at the same time, which changes no result. `fingerprint`: of an
 // earlier retry. While that stays the same, the runs near the trace are not made again.
 // REQUIRES: the verdict of the trace is a failure.
-Retried retry(const commands::System& system, const traces::Trace& trace, std::size_t jobs,
+Retried retry(const runs::System& system, const traces::Trace& trace, std::size_t jobs,
               const std::string& fingerprint = {});
 
 }  // namespace search

@@ -28,10 +28,10 @@ std::set<std::string> json_files_below(const std::string& folder) {
 }
 
 // A mark that cannot be written only costs the next command the runs near the trace.
-Retried retry_with_mark(const commands::System& system, const traces::Trace& trace,
+Retried retry_with_mark(const runs::System& system, const traces::Trace& trace,
                         const StoredTraces& how) {
   const std::filesystem::path mark = fmt::format(
-      "{}/stored-{}{}", commands::folder_of(how.findings, system.scenarios.front()),
+      "{}/stored-{}{}", commands::folder_of(how.findings, system.about.scenarios.front().name),
       traces::hex(simnet::hash_bytes(traces::to_text(trace))), commands::kFixedExtension);
   std::string fingerprint;
   std::ifstream(mark) >> fingerprint;
@@ -73,13 +73,27 @@ bool is_stored(const traces::Trace& trace, const std::string& folder) {
   }
 }
 
-// A project is named after its folder, which differs from checkout to checkout.
-traces::Trace read_stored(const commands::System& system, faults::Json json,
-                          const std::string& file) {
-  if (json.contains("scenario") && json.at("scenario").contains("name")) {
-    json["scenario"]["name"] = system.scenarios.front();
+// The projects in one folder share the folder of their stored traces.
+bool is_of_another_project(const runs::Description& system, const faults::Json& scenario) {
+  if (!system.project) {
+    return false;
   }
-  traces::Trace trace = traces::trace_from_json(json, file, system.reader);
+  const faults::Json::json_pointer member("/" + system.project->member + "/file");
+  if (!scenario.contains(member) || !scenario.at(member).is_string()) {
+    return false;
+  }
+  const std::filesystem::path own = system.project->file;
+  const auto other = std::filesystem::path(scenario.at(member).get<std::string>()).filename();
+  std::error_code error;
+  return other != own.filename() && std::filesystem::exists(own.parent_path() / other, error);
+}
+
+// A project is named after its folder, which differs from checkout to checkout.
+traces::Trace read_stored(const runs::System& system, faults::Json json, const std::string& file) {
+  if (json.contains("scenario") && json.at("scenario").contains("name")) {
+    json["scenario"]["name"] = system.about.scenarios.front().name;
+  }
+  traces::Trace trace = traces::trace_from_json(json, file, system.about.reader);
   if (!runs::is_failure(trace.verdict)) {
     throw faults::InputError(fmt::format("{}: verdict.outcome: expected a failure, got \"{}\"",
                                          file, to_string(trace.verdict.outcome)));
@@ -94,7 +108,7 @@ std::vector<StoredTrace> retry_stored_traces(const runs::System& system, const S
   std::map<std::string, traces::Trace> stored;
   for (const std::string& file : json_files_below(how.folder)) {
     faults::Json json = faults::read_json_file(file);
-    if (!json.contains("scenario") || !system.is_of_another(json.at("scenario"))) {
+    if (!json.contains("scenario") || !is_of_another_project(system.about, json.at("scenario"))) {
       stored.emplace(file, read_stored(system, std::move(json), file));
     }
   }
@@ -120,10 +134,11 @@ faults::Json json_of(const std::vector<StoredTrace>& traces) {
   });
 }
 
-std::string command_to_store(const commands::System& system, const traces::Trace& trace,
+std::string command_to_store(const runs::System& system, const traces::Trace& trace,
                              const std::string& file) {
   constexpr std::size_t kDigest_digits = 6;
-  const std::filesystem::path folder = system.regressions;
+  const std::filesystem::path folder =
+      system.about.project ? system.about.project->regressions : "";
   if (folder.empty() || is_stored(trace, folder)) {
     return {};
   }

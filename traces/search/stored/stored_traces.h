@@ -27,9 +27,9 @@ std::vector<StoredTrace> retry_stored_traces(const runs::System& system, const S
 
 faults::Json json_of(const std::vector<StoredTrace>& traces);
 
-// The command that stores the trace in System::regressions. Empty: there is no such folder, or it
+// The command that stores the trace in Project::regressions. Empty: there is no such folder, or it
 // has a trace of that seed and property with faults at the same sites.
-std::string command_to_store(const commands::System& system, const traces::Trace& trace,
+std::string command_to_store(const runs::System& system, const traces::Trace& trace,
                              const std::string& file);
 
 }  // namespace search

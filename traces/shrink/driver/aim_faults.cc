@@ -24,11 +24,11 @@ bool strikes(const faults::Fault& fault) { return fault.kind != faults::Kind::se
 
 class FaultAimer {
  public:
-  FaultAimer(const System& system, const Rerun& failing, Budget& budget)
+  FaultAimer(const runs::System& system, const Rerun& failing, Budget& budget)
       : system_(system),
         trace_(failing.trace),
         run_(failing.story, *failing.calls),
-        from_ms_(system.start_of_faults_ms(failing.trace)),
+        from_ms_(runs::start_of_faults_ms(system, failing.trace)),
         budget_(budget),
         disturbed_(run_diff::disturbances(run_)) {
     rank_disturbances();
@@ -106,7 +106,7 @@ class FaultAimer {
                             const faults::Fault& fault) const {
     traces::Trace recipe = trace_;
     std::erase_if(recipe.plan.faults, is_replaced);
-    if (system_.retries_traces) {
+    if (system_.about.project) {
       const std::int64_t needed_s = (fault.for_ms / 1000) + recipe.scenario.value("duration_s", 0);
       recipe.scenario["duration_s"] = std::min(needed_s, faults::kDay_ms / 1000);
     }
@@ -149,7 +149,7 @@ class FaultAimer {
     std::erase_if(disturbed_, [&](const Disturbance& it) {
       const story::CallRow& call = run_.calls[it.call];
       // Among many users, another one's call would only set the timing again.
-      const bool is_foreign = !system_.retries_traces && !named.empty() && !is_about[it.call];
+      const bool is_foreign = !system_.about.project && !named.empty() && !is_about[it.call];
       return is_foreign || call.sent_us < from_ms_ * 1000 || call.sent_us > trace_.verdict.at_us;
     });
     std::ranges::sort(disturbed_, {}, [&](const Disturbance& it) {
@@ -239,7 +239,7 @@ class FaultAimer {
     return run && alike(run->verdict, trace_.verdict) ? run : std::nullopt;
   }
 
-  const System& system_;
+  const runs::System& system_;
   const traces::Trace& trace_;
   const run_diff::Run run_;
   const std::int64_t from_ms_;
@@ -249,14 +249,14 @@ class FaultAimer {
 
 }  // namespace
 
-std::optional<traces::Trace> with_aimed_faults(const System& system, const traces::Trace& trace,
-                                               Budget& budget) {
+std::optional<traces::Trace> with_aimed_faults(const runs::System& system,
+                                               const traces::Trace& trace, Budget& budget) {
   // Where traces are not kept, one fault explains as well as another.
   const auto timed = std::ranges::count_if(trace.plan.faults, is_timed);
-  const bool has_timed = timed >= (system.retries_traces ? 1 : 2);
-  const bool has_several = system.retries_traces && system.can_aim &&
+  const bool has_timed = timed >= (system.about.project ? 1 : 2);
+  const bool has_several = system.about.project && system.about.aiming &&
                            std::ranges::count_if(trace.plan.faults, strikes) > 1;
-  if ((!system.can_aim && !system.retries_traces) || (!has_timed && !has_several) ||
+  if ((!system.about.aiming && !system.about.project) || (!has_timed && !has_several) ||
       budget.is_over()) {
     return std::nullopt;
   }
@@ -268,9 +268,9 @@ std::optional<traces::Trace> with_aimed_faults(const System& system, const trace
   FaultAimer aimer(system, *failing, budget);
   std::optional<traces::Trace> aimed = has_timed ? aimer.with_one_fault() : std::nullopt;
   if (!aimed && has_several) {
-    aimed = aimer.with_one_late_client(runs::as_own(system)->aiming->scenes.front().longest_hold);
+    aimed = aimer.with_one_late_client(system.about.aiming->scenes.front().longest_hold);
   }
-  return aimed || !system.retries_traces ? aimed : aimer.with_each_replaced();
+  return aimed || !system.about.project ? aimed : aimer.with_each_replaced();
 }
 
 }  // namespace commands

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "traces/commands/budget.h"
-#include "traces/commands/system.h"
+#include "traces/runs/system.h"
 
 namespace commands {
 
 // First it tries, in place of all faults, to lose or hold one of the calls that they have
-// disturbed. If that is not enough, and System::retries_traces is set, it tries to delay one write
+// disturbed. If that is not enough, and the system is a project, it tries to delay one write
 // of a client, and then replaces the faults one by one. Each change is kept only if a run has the
 // same failure. Null: none was. REQUIRES: the trace fails as it says.
-std::optional<traces::Trace> with_aimed_faults(const System& system, const traces::Trace& trace,
-                                               Budget& budget);
+std::optional<traces::Trace> with_aimed_faults(const runs::System& system,
+                                               const traces::Trace& trace, Budget& budget);
 
 }  // namespace commands

@@ -26,7 +26,7 @@ traces::Trace with_only(traces::Trace trace, const traces::Kept& faults) {
   return trace;
 }
 
-std::optional<traces::Trace> run_again(const System& system, const traces::Trace& recipe,
+std::optional<traces::Trace> run_again(const runs::System& system, const traces::Trace& recipe,
                                        const traces::RunHow& how) {
   std::optional<runs::Run> run = runs::run_one(system, {.trace = recipe, .how = how});
   if (!run || !run->trace) {
@@ -36,15 +36,15 @@ std::optional<traces::Trace> run_again(const System& system, const traces::Trace
   return std::move(run->trace);
 }
 
-Experiments::Experiments(const System& system, const traces::Trace& trace, Budget& budget,
+Experiments::Experiments(const runs::System& system, const traces::Trace& trace, Budget& budget,
                          double spent_s)
     : system_(system),
       trace_(trace),
       budget_(budget),
       // Programs mostly fail at the end of a run, and a whole one need not be made again.
-      how_{.stop_when_unsafe = !system.has_slow_runs, .heeds_interrupts = false},
+      how_{.stop_when_unsafe = !system.about.has_slow_runs(), .heeds_interrupts = false},
       limit_s_(runs::limit_for_variations(spent_s).seconds()),
-      replays_({.run = std::bind_front(&System::run_of, &system, std::cref(trace)),
+      replays_({.run = std::bind_front(runs::run_of, std::cref(system), std::cref(trace)),
                 .how = how_,
                 .forks = true,
                 .limit_s = limit_s_,
@@ -56,15 +56,15 @@ std::optional<std::string> Experiments::run_without(const traces::Kept& removed,
   std::optional<std::string> text;
   // A fork is not worth its cost before the first fault. The start-up has a snapshot already, and
   // forking before its end would replay it from second 0.
-  if (system_.may_fork && !removed.empty() && removed.front() > 0 &&
-      trace_.plan.faults[removed.front()].at_ms > system_.start_of_faults_ms(trace_)) {
+  if (system_.about.forking != runs::Forking::nothing && !removed.empty() && removed.front() > 0 &&
+      trace_.plan.faults[removed.front()].at_ms > runs::start_of_faults_ms(system_, trace_)) {
     const std::chrono::milliseconds first_change(trace_.plan.faults[removed.front()].at_ms);
     if (replays_.go({.before = simnet::Time(first_change)}, true)) {
       text = replays_.finish(removed);
     }
   }
   if (!text) {
-    text = runs::answer_to({.work = system_.run_of(with_only(trace_, faults), how_),
+    text = runs::answer_to({.work = runs::run_of(system_, with_only(trace_, faults), how_),
                             .hang_after_us = std::int64_t{limit_s_} * 1'000'000});
   }
   return text;
@@ -89,7 +89,8 @@ std::optional<traces::Verdict> Experiments::operator()(const traces::Kept& fault
   }
   traces::Trace run = system_.parse(text);
   run.note = trace_.note;
-  if (system_.has_slow_runs && run.verdict.whole && run.plan.faults.size() == faults.size()) {
+  if (system_.about.has_slow_runs() && run.verdict.whole &&
+      run.plan.faults.size() == faults.size()) {
     whole_runs_.insert_or_assign(faults, run);
   }
   return run.verdict;
@@ -100,14 +101,14 @@ std::optional<traces::Trace> Experiments::whole_run_with(const traces::Kept& fau
   return run == whole_runs_.end() ? std::nullopt : std::optional(run->second);
 }
 
-std::optional<std::vector<traces::Verdict>> check_causes(const System& system,
+std::optional<std::vector<traces::Verdict>> check_causes(const runs::System& system,
                                                          const traces::Trace& trace) {
   if (trace.verdict.outcome == traces::Outcome::holds ||
       trace.verdict.outcome == traces::Outcome::interrupted) {
     return std::nullopt;
   }
   if (!trace.plan.faults.empty()) {
-    system.prepare_runs_of(trace);
+    system.prepare(&trace);
   }
   Budget budget(search_of("faults", ""), trace);
   Experiments experiments(system, trace, budget);

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "traces/commands/budget.h"
-#include "traces/commands/system.h"
 #include "traces/runs/processes/replays.h"
+#include "traces/runs/system.h"
 #include "traces/shrink/causes.h"
 
 namespace commands {
@@ -17,13 +17,14 @@ traces::Trace with_only(traces::Trace trace, const traces::Kept& faults);
 
 // The trace of a new run of the recipe. Null: the run died or was interrupted, or the recipe is not
 // for this program.
-std::optional<traces::Trace> run_again(const System& system, const traces::Trace& recipe,
+std::optional<traces::Trace> run_again(const runs::System& system, const traces::Trace& recipe,
                                        const traces::RunHow& how = {});
 
 class Experiments {
  public:
   // The arguments outlive this object. `spent_s`: the processor time of one run; 0: not known.
-  Experiments(const System& system, const traces::Trace& trace, Budget& budget, double spent_s = 0);
+  Experiments(const runs::System& system, const traces::Trace& trace, Budget& budget,
+              double spent_s = 0);
 
   // A traces::Experiment.
   std::optional<traces::Verdict> operator()(const traces::Kept& faults);
@@ -34,7 +35,7 @@ class Experiments {
  private:
   std::optional<std::string> run_without(const traces::Kept& removed, const traces::Kept& faults);
 
-  const System& system_;
+  const runs::System& system_;
   const traces::Trace& trace_;
   Budget& budget_;
   const traces::RunHow how_;
@@ -44,7 +45,7 @@ class Experiments {
 };
 
 // The verdict without each fault of a trace. Null: it does not fail, or not all are needed.
-std::optional<std::vector<traces::Verdict>> check_causes(const System& system,
+std::optional<std::vector<traces::Verdict>> check_causes(const runs::System& system,
                                                          const traces::Trace& trace);
 
 }  // namespace commands

@@ -3,6 +3,7 @@
 #include "traces/shrink/driver/aim_faults.h"
 #include "traces/shrink/driver/experiments.h"
 #include "traces/story/slice.h"
+#include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -20,7 +21,7 @@ struct Shrunk {
 };
 
 // REQUIRES: the trace fails as it says. `spent_s`: as for Experiments.
-void remove_needless_faults(const System& system, const Search& search, double spent_s,
+void remove_needless_faults(const runs::System& system, const Search& search, double spent_s,
                             Shrunk& shrunk) {
   const traces::Trace trace = shrunk.trace;
   Budget budget(search, trace);
@@ -48,12 +49,12 @@ void remove_needless_faults(const System& system, const Search& search, double s
 }
 
 // The workload, the time, and the members of faults.
-void remove_the_rest(const System& system, const Search& search, Shrunk& shrunk) {
+void remove_the_rest(const runs::System& system, const Search& search, Shrunk& shrunk) {
   Budget budget(search, shrunk.trace);
   terminal::ProgressLine line(false);
   traces::ShrinkingOptions options;
-  options.scenario = system.reader;
-  options.run = std::bind_front(&System::run_of, &system);
+  options.scenario = system.about.reader;
+  options.run = std::bind_front(runs::run_of, std::cref(system));
   options.interrupted = search.interrupted;
   options.clock = [&] {
     return static_cast<std::int64_t>(1e6 * traces::processor_spent_s() / search.jobs);
@@ -83,7 +84,7 @@ void remove_the_rest(const System& system, const Search& search, Shrunk& shrunk)
 
 // The faults get up to half of a budget that is not only for them. The rest of the search makes
 // another run, whose faults have to be tried again, so it leaves a quarter of what is left.
-Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search search,
+Shrunk shrunk_from(const runs::System& system, const traces::Trace& trace, Search search,
                    double spent_s) {
   search.budget_s -= spent_s / static_cast<double>(Budget(search, trace).jobs());
   Budget budget(search, trace);
@@ -115,7 +116,7 @@ Shrunk shrunk_from(const System& system, const traces::Trace& trace, Search sear
 }
 
 // Keeps the old result if only its faults are each known to be needed.
-void aim_faults(const System& system, const Search& search, double spent_s, Shrunk& shrunk) {
+void aim_faults(const runs::System& system, const Search& search, double spent_s, Shrunk& shrunk) {
   Budget budget(search, shrunk.trace);
   const std::optional<traces::Trace> aimed = with_aimed_faults(system, shrunk.trace, budget);
   shrunk.runs += budget.runs();
@@ -127,6 +128,40 @@ void aim_faults(const System& system, const Search& search, double spent_s, Shru
     shrunk.runs = other.runs;
     shrunk = other.without || !shrunk.without ? other : shrunk;
   }
+}
+
+std::string counted(std::size_t count, const char* noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+// `is_whole`: nothing more could be left out.
+std::string summary_of(const traces::RecipeSize& before, const traces::RecipeSize& after,
+                       bool is_whole) {
+  const bool has_steps = before.intents > 0;
+  if (is_whole && !has_steps && after.faults == 0) {
+    return "It fails without faults:\n";
+  }
+  const char* const unfinished =
+      terminal::interrupted()
+          ? "left; it was interrupted before all could be tried"
+          : "left; the budget ended before all could be tried (--budget; in fuzz, --shrink)";
+  return fmt::format("{}{} {} {}:\n", counted(after.faults, "fault"),
+                     has_steps ? " and " + counted(after.intents, "step") : "",
+                     !has_steps && after.faults == 1 ? "is" : "are",
+                     is_whole ? "enough" : unfinished);
+}
+
+// Without the measures that the recipe has never had.
+std::string table_of(const traces::RecipeSize& before, const traces::RecipeSize& after) {
+  using Size = traces::RecipeSize;
+  const auto row = [&](const char* what, auto member) {
+    return before.*member == 0
+               ? ""
+               : fmt::format("{:14} {:8} {:8}\n", what, before.*member, after.*member);
+  };
+  return "                 before    after\n" + row("Faults", &Size::faults) +
+         row("Users", &Size::users) + row("Steps", &Size::intents) + row("Tape", &Size::tape) +
+         row("Virtual s", &Size::duration_s) + row("Capacity", &Size::capacity);
 }
 
 }  // namespace
@@ -143,9 +178,10 @@ std::size_t parts_of(const traces::Trace& trace) {
   return size.faults + size.intents;
 }
 
-std::optional<Small> make_small(const System& system, traces::Trace trace, const Search& search) {
+std::optional<Small> make_small(const runs::System& system, traces::Trace trace,
+                                const Search& search) {
   const terminal::ProgressLine clock(true);
-  system.prepare_runs_of(trace);
+  system.prepare(&trace);
   const double before_s = traces::processor_spent_s();
   const bool is_known = search.trusts_verdict && trace.verdict.whole;
   const std::optional<traces::Trace> again = is_known ? trace : run_again(system, trace);
@@ -160,8 +196,9 @@ std::optional<Small> make_small(const System& system, traces::Trace trace, const
     aim_faults(system, *rest, spent_s, shrunk);
   }
   const traces::Trace& small = shrunk.trace;
-  const std::string sizes =
-      system.sizes(traces::size_of(to_json(*again)), traces::size_of(to_json(small)), shrunk.whole);
+  const traces::RecipeSize before = traces::size_of(to_json(*again));
+  const traces::RecipeSize after = traces::size_of(to_json(small));
+  const std::string summary = summary_of(before, after, shrunk.whole);
   const std::string seed = small.seed == trace.seed
                                ? ""
                                : fmt::format("Seed           {}, was {}\n", small.seed, trace.seed);
@@ -172,11 +209,11 @@ std::optional<Small> make_small(const System& system, traces::Trace trace, const
       small,
       shrunk.runs,
       shrunk.whole,
-      sizes,
+      summary,
       fmt::format("Failure        {}\n{}{}Runs           {} in {:.1f} s, {} recipes came up again; "
                   "{}\nFailure        {}\n",
-                  failure_of(again->verdict), sizes, seed, shrunk.runs, clock.elapsed_s(),
-                  shrunk.known, end, failure_of(small.verdict)),
+                  failure_of(again->verdict), summary + table_of(before, after), seed, shrunk.runs,
+                  clock.elapsed_s(), shrunk.known, end, failure_of(small.verdict)),
       shrunk.without};
 }
 

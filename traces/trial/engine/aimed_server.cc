@@ -90,7 +90,7 @@ class Server {
       references_->ask_over(asker);
     }
     const Setup setup = setup_of(task);
-    runs::PlayedSeed played = runner_.run(task, [&](const Play& how) {
+    const runs::PlayedSeed played = runner_.run(task, [&](const Play& how) {
       if (!player_->resume_with_faults(setup, how)) {
         leave();
       }
@@ -98,9 +98,8 @@ class Server {
       player_->stand_still();
       return whole;
     });
-    played.result.more = to_text(played.seen.value());
     traces::discard_snapshot(player_->world());
-    asker.send(to_text(played.result));
+    asker.send(to_text(played));
   }
 
   const AimedRunner runner_;
@@ -143,13 +142,7 @@ std::optional<runs::PlayedSeed> play_at_server(const traces::Channel& server,
     }
     references->take_request(along);
   }
-  std::optional<fuzz::Result> result = fuzz::result_from_text(text.value_or(""));
-  if (!result) {
-    return std::nullopt;
-  }
-  std::optional<aim::Seen> seen = aim::seen_from_text(
-      std::exchange(result->more, {}), setup.watched->services.size(), plan.faults.size());
-  return runs::PlayedSeed{.result = std::move(*result), .seen = std::move(seen)};
+  return runs::played_seed_from(text.value_or(""), task, setup.watched.get());
 }
 
 }  // namespace trial

@@ -119,7 +119,17 @@ const AimedSnapshots::Server& AimedSnapshots::add_server(const fuzz::Task& task,
       Server{.seed = task.seed, .at = at, .requests = std::move(ends.first), .child = child});
 }
 
-void AimedSnapshots::prepare(const fuzz::Task& task, const AimedRunner& runner) {
+std::shared_ptr<void> AimedSnapshots::prepare(const fuzz::Task& task, const AimedRunner& runner) {
+  std::shared_ptr<void> lease = lease_.lock();
+  if (!lease) {
+    lease = std::shared_ptr<AimedSnapshots>(this, std::mem_fn(&AimedSnapshots::end_servers));
+    lease_ = lease;
+  }
+  choose_server(task, runner);
+  return lease;
+}
+
+void AimedSnapshots::choose_server(const fuzz::Task& task, const AimedRunner& runner) {
   prepared_ = task;
   chosen_ = nullptr;
   const Setup setup = runner.setup_for(task);

@@ -35,12 +35,10 @@ class AimedSnapshots {
   // snapshots.
   void note_calls(std::uint64_t seed, const std::vector<aim::Watch::Told>& calls);
   // Call it just before the worker of the task is forked, after Boots::prepare(). It does not wait
-  // for a new snapshot.
-  void prepare(const fuzz::Task& task, const AimedRunner& runner);
+  // for a new snapshot. The servers end with the last copy of the result, which this outlives.
+  std::shared_ptr<void> prepare(const fuzz::Task& task, const AimedRunner& runner);
   // Call it in that worker. Null: no snapshot has made the run.
   std::optional<runs::PlayedSeed> play(const fuzz::Task& task, const AimedRunner& runner) const;
-  // Frees their memory, and waits for them, so that their processor time counts for this process.
-  void end_servers();
 
  private:
   struct Server {
@@ -50,6 +48,9 @@ class AimedSnapshots {
     pid_t child = 0;  // 0: it is a fork of an earlier server
   };
 
+  // Frees their memory, and waits for them, so that their processor time counts for this process.
+  void end_servers();
+  void choose_server(const fuzz::Task& task, const AimedRunner& runner);
   std::vector<simnet::Time> moments_for(const fuzz::Task& task, const aim::Targets& targets);
   const Server* latest_server(std::uint64_t seed, simnet::Time until) const;
   const Server& add_server(const fuzz::Task& task, simnet::Time at, const AimedRunner& runner);
@@ -61,6 +62,7 @@ class AimedSnapshots {
   std::list<Server> servers_;
   const Server* chosen_ = nullptr;  // for `prepared_`
   fuzz::Task prepared_;
+  std::weak_ptr<void> lease_;
 };
 
 }  // namespace trial

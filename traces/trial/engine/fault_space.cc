@@ -37,13 +37,13 @@ Json look_at_machines(const Setup& setup, std::uint64_t seed) {
 
 }  // namespace
 
-commands::FaultSpace fault_space_of(const Setup& setup, const runs::System& system,
-                                    std::uint64_t seed) {
+runs::FaultSpace fault_space_of(const Setup& setup, const runs::System& system,
+                                std::uint64_t seed) {
   const Json machines = look_at_machines(setup, seed);
   simnet::Random random = simnet::World(seed).stream("steps");
   const std::vector<Step> steps = setup.steps ? setup.steps(random, {}) : std::vector<Step>();
-  commands::FaultSpace space;
-  space.recipe.made_by = {system.name, ""};
+  runs::FaultSpace space;
+  space.recipe.made_by = {system.about.name, ""};
   space.recipe.seed = seed;
   space.recipe.scenario = machines.at("scenario");
   std::chrono::milliseconds faults_from = setup.faults_from;
@@ -61,7 +61,7 @@ commands::FaultSpace fault_space_of(const Setup& setup, const runs::System& syst
       fmt::format("{}, {} step{}", setup.name, steps.size(), steps.size() == 1 ? "" : "s");
   space.bounds_json = {{"trial", setup.name}, {"steps", steps.size()}};
   space.scope.checked = {"What the scene reports, and that no process ends by itself."};
-  if (std::optional<std::vector<std::string>> checks = system.checks) {
+  if (std::optional<std::vector<std::string>> checks = system.about.baseline.evidence.checked) {
     checks->insert(checks->begin(), "That no process crashes");
     space.scope.checked = {fmt::format("{}.", fmt::join(*checks, "; "))};
   }
@@ -76,7 +76,7 @@ commands::FaultSpace fault_space_of(const Setup& setup, const runs::System& syst
   return space;
 }
 
-void leave_out_missing_kinds(const Setup& setup, const std::string& list, commands::Scope& scope) {
+void leave_out_missing_kinds(const Setup& setup, const std::string& list, runs::Scope& scope) {
   using enum faults::Kind;
   for (const auto& [kind, what] : {std::pair(crash, "crashes"),
                                    {power_loss, "power losses after a task"},

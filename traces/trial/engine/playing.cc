@@ -1,6 +1,7 @@
 #include "traces/trial/engine/playing.h"
 
 #include "traces/runs/processes/snapshot.h"
+#include "traces/story/retold.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/player.h"
 #include "traces/trial/engine/reference_runs.h"
@@ -51,18 +52,20 @@ traces::Trace recipe_of(const Setup& setup, const Play& how) {
 }
 
 runs::Played described(Played played) {
-  commands::Counted counted{.events = played.events,
-                            .virtual_us = played.trace.verdict.at_us,
-                            .struck = std::move(played.struck),
-                            .probes = std::move(played.situations),
-                            .violated = {played.violated.begin(), played.violated.end()},
-                            .checkpoints = played.trace.checkpoints};
+  runs::Counted counted{.events = played.events,
+                        .virtual_us = played.trace.verdict.at_us,
+                        .struck = std::move(played.struck),
+                        .probes = std::move(played.situations),
+                        .violated = {played.violated.begin(), played.violated.end()},
+                        .checkpoints = played.trace.checkpoints};
   return {.trace = std::move(played.trace),
           .counted = std::move(counted),
           .outcomes = std::move(played.outcomes),
           .blind_spots = std::move(played.blind_spots),
           .compared = std::move(played.compared),
-          .story = std::move(played.story)};
+          .retold = played.story ? std::make_shared<story::Retold>(
+                                       story::Retold{.story = std::move(*played.story)})
+                                 : nullptr};
 }
 
 void prepare_start_up(const Setup& setup, const Play& how) {

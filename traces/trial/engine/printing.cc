@@ -16,6 +16,7 @@
 #include "traces/terminal/telling.h"
 #include "traces/text.h"
 #include "traces/trial/engine/run_progress.h"
+#include "traces/trial/engine/setup_system.h"
 
 namespace trial {
 namespace {
@@ -218,6 +219,19 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
       .faults = played.outcomes.size() - static_cast<std::size_t>(std::ranges::count(
                                              played.outcomes, faults::Outcome::never_struck)),
       .code = conclusion.exit_code};
+}
+
+commands::Replayed show_run(const runs::System& system, const commands::Showing& showing) {
+  try {
+    return play_and_print(dynamic_cast<const SetupSystem&>(system).setup(),
+                          {.seed = showing.seed, .recipe = showing.trace},
+                          {.shown = showing.shown,
+                           .evidence = system.about.baseline.evidence,
+                           .program = showing.file.empty() ? "" : system.about.program,
+                           .file = showing.file});
+  } catch (const faults::InputError& error) {
+    throw faults::InputError(showing.file + (showing.file.empty() ? "" : ": ") + error.what());
+  }
 }
 
 }  // namespace trial

@@ -18,4 +18,7 @@ struct Printing {
 // Runs in this process.
 commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& printing);
 
+// For commands::Chosen. REQUIRES: `system` is a SetupSystem.
+commands::Replayed show_run(const runs::System& system, const commands::Showing& showing);
+
 }  // namespace trial

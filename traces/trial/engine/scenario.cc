@@ -35,7 +35,7 @@ traces::Names read_scenario(const std::string& name, const std::optional<std::st
     fields.object(member->c_str());
     if (fields.has(kBootMember)) {
       fields.object(kBootMember);
-      boot_in(json, where);
+      names.faults_from_ms = boot_in(json, where).value_or(Boot()).until.count();
     }
     if (fields.has(orders::kOrderMember)) {
       fields.object(orders::kOrderMember);
@@ -47,6 +47,7 @@ traces::Names read_scenario(const std::string& name, const std::optional<std::st
     steps_from(workload, place);
   };
   names.free_properties = true;
+  names.needs_workload = true;
   return names;
 }
 

@@ -2,15 +2,13 @@
 
 #include <filesystem>
 
-#include "system/probe/probe.h"
 #include "traces/runs/forks.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/trial/engine/aimed_snapshots.h"
 #include "traces/trial/engine/boots.h"
-#include "traces/trial/engine/divergence.h"
 #include "traces/trial/engine/fault_plan.h"
 #include "traces/trial/engine/fault_space.h"
-#include "traces/trial/engine/printing.h"
+#include "traces/trial/engine/playing.h"
 #include "traces/trial/engine/scenario.h"
 
 namespace trial {
@@ -80,21 +78,19 @@ fuzz::Failure as_failure(const Violation& violation) {
 }
 
 SetupSystem::SetupSystem(Setup setup, const std::string& called_as) : setup_(std::move(setup)) {
-  name = setup_.name;
-  program = called_as;
-  scenarios = {setup_.name};
-  reader = scenario_reader(setup_);
-  may_fork = setup_.may_fork;
-  plays_forks = may_fork && setup_.boots() != nullptr;
-  if (plays_forks) {
+  about.name = setup_.name;
+  about.program = called_as;
+  about.scenarios = {{.name = setup_.name}};
+  about.reader = scenario_reader(setup_);
+  about.narration = std::make_shared<story::Narration>(setup_.narration);
+  if (setup_.may_fork) {
+    about.forking = setup_.boots() == nullptr ? runs::Forking::replays : runs::Forking::branches;
+  }
+  if (about.forking == runs::Forking::branches) {
     aimed_snapshots_ = std::make_shared<AimedSnapshots>();
   }
   for (const Sometimes& each : setup_.sometimes) {
-    quotas.push_back({.situation = each.situation, .percent = each.percent});
-  }
-  if (setup_.programs) {  // people edit them, and keep their traces and other files beside them
-    has_slow_runs = has_signatures = retries_traces = keeps_files_of_others = true;
-    shrink_budget = "faults";
+    about.quotas.push_back({.situation = each.situation, .percent = each.percent});
   }
 }
 
@@ -104,7 +100,7 @@ Setup SetupSystem::setup_for(const fuzz::Task& task) const {
   }
   Setup aimed =
       with_aimed_plan(setup_, *task.aimed, std::chrono::milliseconds(task.aimed_until_ms));
-  aimed.watched = {aiming, &aiming->scenes.at(task.scene)};
+  aimed.watched = {about.aiming, &about.aiming->scenes.at(task.scene)};
   return aimed;
 }
 
@@ -118,11 +114,13 @@ runs::Played SetupSystem::play(const runs::Replay& replay) const {
   aim::Seen seen;
   std::optional<orders::Steering> steering = replay.steering;
   const traces::RunHow& how = replay.how;
+  simnet::Journal journal;
   runs::Played played = described(
       trial::play(setup, {.recipe = &replay.trace,
                           .stop_when_violated = how.stop_when_unsafe,
                           .interrupted = how.heeds_interrupts ? terminal::interrupted : nullptr,
                           .tells = replay.tells,
+                          .journal = replay.records ? &journal : nullptr,
                           .turn_at_s = how.turn_at_s,
                           .future = how.future,
                           .between = how.between,
@@ -133,6 +131,12 @@ runs::Played SetupSystem::play(const runs::Replay& replay) const {
   if (replay.watched) {
     played.seen = std::move(seen);
   }
+  if (replay.records) {
+    played.recording.events = journal.events();
+    for (const faults::Json& host : played.trace.scenario.at("hosts")) {
+      played.host_names.push_back(host.at("name"));
+    }
+  }
   if (steering) {
     played.order = std::move(steering->record);
   }
@@ -140,6 +144,7 @@ runs::Played SetupSystem::play(const runs::Replay& replay) const {
 }
 
 std::shared_ptr<const runs::System> SetupSystem::select(const runs::Selection& selection) const {
+  check_scenarios(selection);
   const auto selected = std::make_shared<SetupSystem>(*this);
   Setup& setup = selected->setup_;
   if (selection.has_no_faults) {
@@ -180,91 +185,31 @@ AimedRunner SetupSystem::aimed_runner() const {
   return {.setup_for = std::bind_front(&SetupSystem::setup_for, this), .run = run_task};
 }
 
-void SetupSystem::prepare_aimed(const fuzz::Task& task) const {
-  if (aimed_snapshots_) {
-    aimed_snapshots_->prepare(task, aimed_runner());
+// A snapshot that was dropped is not made again for a branch, because branches jump between
+// start-ups.
+runs::Prepared SetupSystem::prepare(const runs::NextRun& next) const {
+  if (const auto* const trace = std::get_if<const traces::Trace*>(&next)) {
+    prepare_start_up(setup_, {.recipe = *trace});
+    return {};
   }
-}
-
-void SetupSystem::end_aimed() const {
-  if (aimed_snapshots_) {
-    aimed_snapshots_->end_servers();
-  }
-}
-
-std::optional<std::uint64_t> SetupSystem::start_up_of(std::uint64_t seed) const {
+  const fuzz::Task& task = *std::get<const fuzz::Task*>(next);
+  runs::Prepared prepared;
   Boots* const boots = setup_.boots();
-  const std::optional<Boot> boot =
-      boots == nullptr ? std::nullopt : boots->boot_of(setup_, {.seed = seed});
-  return boot ? std::optional(boot->seed) : std::nullopt;
+  if (const auto boot =
+          boots == nullptr ? std::nullopt : boots->boot_of(setup_, {.seed = task.seed})) {
+    prepared.start_up = boot->seed;
+  }
+  if ((task.aimed || task.branch.empty()) && task.forks.empty() && !task.second) {
+    prepare_start_up(setup_, {.seed = task.seed});
+    if (task.aimed && aimed_snapshots_) {
+      prepared.lease = aimed_snapshots_->prepare(task, aimed_runner());
+    }
+  }
+  return prepared;
 }
 
-void SetupSystem::prepare_seed(std::uint64_t seed) const {
-  prepare_start_up(setup_, {.seed = seed});
-}
-
-void SetupSystem::prepare_runs_of(const traces::Trace& trace) const {
-  prepare_start_up(setup_, {.recipe = &trace});
-}
-
-std::string SetupSystem::where_runs_differ(std::uint64_t seed) const {
-  return trial::parting(setup_, seed);
-}
-
-commands::FaultSpace SetupSystem::fault_space(std::uint64_t seed) const {
+runs::FaultSpace SetupSystem::fault_space(std::uint64_t seed) const {
   return fault_space_of(setup_, *this, seed);
-}
-
-commands::Replayed SetupSystem::show(const runs::Showing& showing) const {
-  return play_and_print(setup_, {.seed = showing.seed, .recipe = showing.trace},
-                        {.shown = showing.shown,
-                         .evidence = evidence_of(*this),
-                         .program = showing.file.empty() ? "" : program,
-                         .file = showing.file});
-}
-
-// The files in one folder share the folder of their stored traces.
-bool SetupSystem::is_of_another(const faults::Json& scenario) const {
-  if (!setup_.programs) {
-    return false;
-  }
-  const faults::Json::json_pointer member("/" + setup_.programs->member + "/file");
-  if (!scenario.contains(member) || !scenario.at(member).is_string()) {
-    return false;
-  }
-  const std::filesystem::path own = file;
-  const auto other = std::filesystem::path(scenario.at(member).get<std::string>()).filename();
-  std::error_code error;
-  return other != own.filename() && std::filesystem::exists(own.parent_path() / other, error);
-}
-
-traces::Trace SetupSystem::read(const std::string& trace_file) const {
-  traces::Trace trace = System::read(trace_file);
-  if (trace.workload.is_null()) {
-    throw faults::InputError(trace_file + ": workload: expected an object with the steps");
-  }
-  return trace;
-}
-
-story::Narration SetupSystem::narration() const { return setup_.narration; }
-
-std::int64_t SetupSystem::start_of_faults_ms(const traces::Trace& trace) const {
-  return boot_in(trace.scenario).value_or(Boot()).until.count();
-}
-
-std::vector<std::string> SetupSystem::probes() const {
-  const std::vector<std::string_view> linked = probe::names();
-  std::set<std::string> names(linked.begin(), linked.end());
-  for (const runs::Quota& quota : quotas) {
-    names.insert(quota.situation);
-  }
-  return {names.begin(), names.end()};
-}
-
-std::optional<std::string> SetupSystem::parting(const terminal::TraceFile& a,
-                                                const terminal::TraceFile& b) const {
-  const std::string where = trial::parting(setup_, a.trace, b.trace);
-  return where.empty() ? "" : "the runs part here: " + where;
 }
 
 }  // namespace trial

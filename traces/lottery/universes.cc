@@ -1,4 +1,4 @@
-#include "traces/lottery/universe_subject.h"
+#include "traces/lottery/universes.h"
 
 #include "properties/universe/universe.h"
 #include "simnet/sqlite_memory.h"
@@ -9,13 +9,10 @@
 #include "system/rpc/codec.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
-#include "traces/lottery/run_tally.h"
+#include "traces/commands/fault_spots.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/runs/forks.h"
-#include "traces/search/seeds/sweep.h"
-#include "traces/story/json.h"
 #include "traces/version.h"
-#include "traces/writer.h"
 
 namespace cli {
 namespace {
@@ -23,7 +20,7 @@ namespace {
 using properties::Report;
 
 fuzz::Result result_of(const Recipe& recipe, const Report& report, bool compared) {
-  return commands::result_of(verdict_of(report), counted_of(report), compared,
+  return runs::result_of(verdict_of(report), counted_of(report), compared,
                              [&] { return trace_of(recipe, report); });
 }
 
@@ -103,25 +100,7 @@ traces::Trace drawn_trace(const Recipe& recipe) {
   return trace;
 }
 
-}  // namespace
-
-commands::Counted counted_of(const Report& report) {
-  commands::Counted counted{report.events,
-                            traces::microseconds(report.end),
-                            report.faults,
-                            {report.probes.begin(), report.probes.end()},
-                            {},
-                            checkpoints_of(report)};
-  for (const properties::PropertyResult& each : report.properties) {
-    if (!each.violations.empty()) {
-      counted.violated.push_back(each.id);
-    } else if (!each.applies || each.checks == 0) {
-      counted.idle.insert(each.id);
-    }
-  }
-  return counted;
-}
-
+// Does what every universe would do once for its process, so that workers inherit it.
 void prepare_workers() {
   simnet::set_up_sqlite();
   lottery::PageScript::shared();
@@ -145,14 +124,40 @@ fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
   const Report report = play(recipe, how).report;
   fuzz::Result result = result_of(recipe, report, task.compared);
   result.features = coverage.features();
-  RunTally tally = tally_of(report);
-  if (options.plan_file.empty()) {
-    tally.idle.clear();  // each seed draws its own faults
-  } else {
+  if (options.plan) {
     result.blind_spots = blind_spots_of_plan(recipe.plan, report);
   }
-  result.more = rpc::encode(tally);
   return result;
+}
+
+}  // namespace
+
+runs::Counted counted_of(const Report& report) {
+  runs::Counted counted{report.events,
+                            traces::microseconds(report.end),
+                            report.faults,
+                            {report.probes.begin(), report.probes.end()},
+                            {},
+                            checkpoints_of(report)};
+  for (const properties::PropertyResult& each : report.properties) {
+    if (!each.violations.empty()) {
+      counted.violated.push_back(each.id);
+    } else if (!each.applies || each.checks == 0) {
+      counted.idle.insert(each.id);
+    }
+  }
+  return counted;
+}
+
+traces::BlindSpots blind_spots_of_plan(const faults::Plan& plan, const properties::Report& report) {
+  if (!report.whole) {
+    return {};
+  }
+  traces::BlindSpots spots = blind_spots_of(plan, report.outcomes, commands::Faults::given);
+  std::erase_if(spots, [](const traces::BlindSpot& it) {
+    return it.kind == traces::BlindSpot::Kind::fault_never_struck;
+  });
+  return spots;
 }
 
 Universes::Universes(std::vector<RunOptions> scenarios) : scenarios_(std::move(scenarios)) {
@@ -177,50 +182,6 @@ traces::Trace Universes::draw(const fuzz::Task& task) const {
 runs::PlayedSeed Universes::play(const fuzz::Task& task) const {
   return task.aimed ? run_aimed(scenes_[task.scene], task, *task.aimed)
                     : runs::PlayedSeed{run_universe(scenarios_[task.scenario], task)};
-}
-
-std::string Universes::request_for(const fuzz::Task& task) const {
-  if (task.aimed) {
-    return story::dumped({{"scenario", to_json(scenes_[task.scene])},
-                          {"seed", task.seed},
-                          {"aimed", to_json(*task.aimed)}});
-  }
-  return story::dumped({{"scenario", to_json(scenarios_[task.scenario].scenario)},
-                        {"seed", task.seed},
-                        {"branch", fuzz::branch_text(task.branch)}});
-}
-
-void serve_universe() {
-  fuzz::serve([](const std::string& text) {
-    const faults::Json request = faults::parse_json(text, "request");
-    faults::Fields fields(request, "request");
-    RunOptions options;
-    options.scenario = properties::scenario_from_json(fields.object("scenario"), "request");
-    fuzz::Task task{0, fields.natural("seed"), true};
-    if (fields.has("aimed")) {
-      return run_aimed(options.scenario, task,
-                       faults::plan_from_json(fields.object("aimed"), "request",
-                                              options.scenario.plan_names()))
-          .result;
-    }
-    const std::optional<fuzz::Branch> branch =
-        fields.has("branch") ? fuzz::branch_from_text(fields.text("branch")) : fuzz::Branch();
-    if (!branch) {
-      fields.fail("branch", "a list of points");
-    }
-    task.branch = branch.value_or(fuzz::Branch());
-    fields.finish();
-    return run_universe(options, task);
-  });
-}
-
-std::string trace_of_dead(const RunOptions& options, std::uint64_t seed,
-                          const std::string& message) {
-  traces::Trace trace = drawn_trace({options.scenario_for(seed), seed, options.plan_for(seed), {}});
-  trace.verdict.outcome = traces::Outcome::aborted;
-  trace.verdict.message = traces::legible(message);
-  trace.verdict.whole = false;
-  return traces::to_text(trace);
 }
 
 }  // namespace cli

@@ -1,0 +1,27 @@
+// The searches that `prove` makes for its options.
+// Errors everywhere: faults::InputError if the system lacks the search of Proving::only.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "traces/runs/system.h"
+#include "traces/search/proving.h"
+
+namespace commands {
+
+// The group in --help of the options that only the search of faults has.
+inline constexpr const char* kOfFaults = "Faults";
+
+struct ProofPlan {
+  std::vector<std::function<search::Proof()>> interleavings = {};  // they come first
+  std::vector<runs::FaultSpace> fault_spaces = {};
+};
+
+// Each single fault, or each aimed one. Ownership, also below: the arguments outlive the result.
+ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how);
+
+// Also the interleavings of concurrent requests. REQUIRES: System::play() honours Replay::steering.
+ProofPlan plan_of_requests_and_faults(const runs::System& system, const search::Proving& how);
+
+}  // namespace commands

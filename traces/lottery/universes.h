@@ -1,0 +1,33 @@
+// Draws and plays the seeds of the lottery, in the workers of a sweep or campaign.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "traces/lottery/run_options.h"
+#include "traces/runs/system.h"
+
+namespace cli {
+
+// The scenarios to which Task::scenario refers, and their scenes.
+class Universes {
+ public:
+  explicit Universes(std::vector<RunOptions> scenarios);
+
+  const std::shared_ptr<const fuzz::Aiming>& aiming() const { return aiming_; }
+  traces::Trace draw(const fuzz::Task& task) const;
+  runs::PlayedSeed play(const fuzz::Task& task) const;
+
+ private:
+  const std::vector<RunOptions> scenarios_;
+  std::vector<properties::Scenario> scenes_;
+  std::shared_ptr<const fuzz::Aiming> aiming_;
+};
+
+// What a sweep or campaign counts of a run.
+runs::Counted counted_of(const properties::Report& report);
+
+// For a plan of the user. A fault that never struck is no blind spot unless all are like it.
+traces::BlindSpots blind_spots_of_plan(const faults::Plan& plan, const properties::Report& report);
+
+}  // namespace cli
