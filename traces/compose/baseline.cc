@@ -183,7 +183,7 @@ Json run_without_faults(const Project& project, const MakeSetup& make_setup,
   trial::Setup calm = make_setup(baseline.boots, baseline.plan, observed);
   calm.kinds.emplace();
   calm.lasts = has_clients(project) ? seconds(1) : kWithoutClients;
-  trial::Play how{.watches_calls = true};
+  trial::Play how;
   const auto report_of = [&](const trial::Played& played) {
     Json seen = seen_in(project, *observed, played);
     const traces::Verdict& verdict = played.trace.verdict;

@@ -34,7 +34,7 @@ std::string assignment(const std::string& name, const std::string& value, bool i
   return name + "=" + (is_secret ? "\"${" + name + "?}\"" : commands::quoted(value)) + " ";
 }
 
-// Of `scenario.compose`. Without it, a trace is of the first format (ReadOptions).
+// Of `scenario.compose`. Without it, a trace is of the first format, which is read alike.
 constexpr int kFormat = 2;
 constexpr const char* kDeclinedTls = "declined_tls";  // its member with the TlsLinks
 
@@ -58,9 +58,7 @@ Words more_files_in(const Json& noted, const std::string& file) {
 
 void note_files_and_images(const Project& project, Json& noted) {
   namespace fs = std::filesystem;
-  if (!project.runs_as_first_format) {
-    noted["format"] = kFormat;
-  }
+  noted["format"] = kFormat;
   for (const std::string& file : project.more_files) {
     noted["more_files"].push_back(
         fs::absolute(file)
@@ -130,9 +128,7 @@ trial::Setup setup_of(const SharedProject& project, const std::shared_ptr<trial:
                                   .redactor = project->redactor,
                                   .boots = boots,
                                   .may_prolong_faults = !project->duration}};
-  const bool has_bank =
-      std::ranges::any_of(project->services, &Service::is_bank) && !project->runs_as_first_format;
-  setup.programs->follows_calls = !project->runs_as_first_format;
+  const bool has_bank = std::ranges::any_of(project->services, &Service::is_bank);
   if (constexpr std::size_t kMemo_bytes = 256 << 20; has_bank || !project->tables.empty()) {
     setup.programs->memo = std::make_shared<traces::SharedMemo>(kMemo_bytes);
   }
@@ -185,9 +181,7 @@ Project project_of(const Call& call, ReadOptions options = {}) {
   options.stand_ins = noted.value("secrets", Values());
   options.image_digests = image_digests_in(noted);
   Project project = read_project(call.file, outside, options);
-  if (!project.runs_as_first_format) {
-    hide_own_output(project);
-  }
+  hide_own_output(project);
   return project;
 }
 
@@ -199,22 +193,9 @@ void note_stand_ins(const Project& project) {
   }
 }
 
-// A trace of the first format is run as it was made, unless its Compose file has changed since.
 Project project_of_trace(const Call& call) {
-  const Json noted = noted_in(call.scenario);
-  if (noted.value("format", 1) > kFormat) {
+  if (noted_in(call.scenario).value("format", 1) > kFormat) {
     throw faults::InputError(call.file + ": its trace was made by a later release of drawproof");
-  }
-  if (!call.scenario.is_null() && !noted.contains("format") && !call.more_files) {
-    try {
-      Project project = project_of(call, {.is_for_trace = true, .runs_as_first_format = true});
-      const Words changed = changed_files(project, noted.value("files", Json::object()));
-      if (std::ranges::count(changed, std::filesystem::path(call.file).filename().string()) == 0) {
-        return project;
-      }
-    } catch (const faults::InputError&) {
-      return project_of(call, {.is_for_trace = true});
-    }
   }
   return project_of(call, {.is_for_trace = true});
 }

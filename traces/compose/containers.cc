@@ -23,9 +23,6 @@ void Containers::set_addresses() {
   };
   simnet::HostId spare = 0xfffe00;
   for (const Replica& replica : replicas_) {
-    if (project_.runs_as_first_format) {
-      return;
-    }
     while (is_taken(replica.host->address())) {
       replica.host->set_address(simnet::address_of(++spare));
     }
@@ -37,10 +34,10 @@ void Containers::set_names() {
   std::map<std::string, simnet::Names::Addresses> names;
   for (const Replica& replica : replicas_) {
     const Service& service = replica.service;
-    if ((service.is_bank || service.has_outside_name()) && !project_.runs_as_first_format) {
+    if (service.is_bank || service.has_outside_name()) {
       tls_access_.add(service, *replica.host);
     }
-    if (service.is_bank && !project_.runs_as_first_format) {
+    if (service.is_bank) {
       bank_watch_.add_bank(replica.host->id());
     }
     Words aliases = service.aliases;
@@ -79,13 +76,10 @@ guests::Program Containers::program_of(Replica& replica,
   const auto keep_line = [this, &replica](simnet::Host&, const std::string& line) {
     replica.lines.add(run_.cleaned(line));
   };
-  Words options = service.program.arguments;
-  if (project_.runs_as_first_format) {
-    options.insert(options.end(), {"--brief-answers", "--instalments"});
-  }
-  guests::Program program =
-      service.is_bank ? trial::bank_program(run_, *replica.host, terminal::this_program(), options)
-                      : trial::told(run_, service.program, keep_line, keep_line);
+  guests::Program program = service.is_bank
+                                ? trial::bank_program(run_, *replica.host, terminal::this_program(),
+                                                      service.program.arguments)
+                                : trial::told(run_, service.program, keep_line, keep_line);
   program.on_exit = [on_exit, tell = std::move(program.on_exit)](simnet::Host& host, int code) {
     tell(host, code);
     on_exit(code);
@@ -106,7 +100,7 @@ guests::Program Containers::program_of(Replica& replica,
   }
   if (!service.is_bank) {
     connect(replica, program);
-  } else if (!project_.runs_as_first_format) {
+  } else {
     bank_watch_.connect(program, project_.has_row_checks());
   }
   return program;
@@ -124,9 +118,6 @@ void Containers::connect(Replica& replica, guests::Program& program) {
   };
   program.before_lock = std::bind_front(&trial::Run::tries_lock, &run_);
   watchers_.reports.connect(replica.service, program);
-  if (project_.runs_as_first_format) {
-    return;
-  }
   program.shared_folders = shared_folders_;
   tls_access_.connect(program);
   watchers_.retries.connect(replica, program);

@@ -55,7 +55,6 @@ struct Play {
   // True: nobody keeps the trace if the run holds, so it then lacks the hashes of its files.
   bool drops_trace_that_holds = false;
   orders::Steering* steering = nullptr;  // for a recipe with an order; gets its record
-  bool watches_calls = false;            // for Scene::review(), even if nothing else needs them
 };
 
 struct Played {

@@ -64,7 +64,7 @@ class Scene {
   // For a Compose project: further members that the trace of a failure notes. Null: none.
   virtual faults::Json notes() const { return {}; }
   // Called last, however the run has ended. Returns what it could not see. `calls`: as far as they
-  // were watched (Play::watches_calls).
+  // were watched.
   virtual traces::BlindSpots review(const std::vector<calls::Call>& /*calls*/) { return {}; }
 };
 

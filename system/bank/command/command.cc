@@ -41,7 +41,6 @@ struct BankChoice {
   std::string api_version = BankOptions().api_version;
   bool reports = false;
   bool takes_instalments = false;
-  bool has_brief_answers = false;
   std::vector<std::string> event_types;
   std::string comparisons_file;
   bool reports_deliveries = false;
@@ -96,7 +95,7 @@ BankOptions bank_options(const BankChoice& choice, real::Network& network) {
   options.funds = choice.funds;
   options.takes_instalments = choice.takes_instalments;
   options.api_version = choice.api_version;
-  options.has_brief_answers = choice.has_brief_answers;
+  options.has_brief_answers = false;
   options.event_types = choice.event_types;
   options.is_durable = !choice.data.empty();
   options.seed = input::natural(choice.seed, "--seed");
@@ -211,8 +210,6 @@ void add_command(CLI::App& program, SeededChoice random, std::function<int()>& a
   bank->add_option("--events-only", choice->event_types,
                    "Send only events of these types, such as payment_intent.*,charge.refunded")
       ->delimiter(',');
-  // So that the traces of release 0.3.0 replay.
-  bank->add_flag("--brief-answers", choice->has_brief_answers)->group("");
   // For the blind spots of a simulation: a line of JSON for each bank::Comparison, and for each
   // parameter without an effect.
   bank->add_option("--comparisons", choice->comparisons_file)->group("");

@@ -61,7 +61,6 @@ TEST_F(ImageService, ItsHealthCheckAndVolumesCount) {
   expect_calm(1, {"its check ends with code 3: no output from"});
 }
 
-// As in release 0.3.0, which has ignored `image`.
 TEST_F(ImageService, AProgramThatItLacksIsAnError) {
   save("shop:1", {}, {{"Cmd", {"/bin/sh"}}});
   services_ = "  job: {image: 'shop:1', command: [uname], x-drawproof: {role: client}}\n";

@@ -77,11 +77,9 @@ class ProjectReader {
     note_places(top["services"]);
     check_secret_names(top, services.has_left_out_any());
     share_attributes(project_);
-    if (!project_.runs_as_first_format) {
-      share_volumes(project_);
-      add_provider_names(project_);
-      add_docker_names(top);
-    }
+    share_volumes(project_);
+    add_provider_names(project_);
+    add_docker_names(top);
   }
 
   // Otherwise their variables would count as the project's.
@@ -228,8 +226,7 @@ Project read_project(const std::string& file, const Variables::Lookup& outside,
   Project project{.name = {},
                   .file = file,
                   .more_files = options.more_files,
-                  .is_for_trace = options.is_for_trace,
-                  .runs_as_first_format = options.runs_as_first_format};
+                  .is_for_trace = options.is_for_trace};
   ProjectReader(project, outside, options).read();
   return project;
 }

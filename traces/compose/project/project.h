@@ -131,7 +131,6 @@ struct Project {
   // As in ReadOptions.
   Words more_files = {};
   bool is_for_trace = false;
-  bool runs_as_first_format = false;
 
   std::string written_name = {};  // `name`, or else that of the folder
   std::vector<Service> services = {};
@@ -178,9 +177,6 @@ struct ReadOptions {
   Values stand_ins = {};
   Values image_digests = {};
   bool is_for_trace = false;
-  // As release 0.3.0 has run it, so that its traces replay: without images, shared folders, tmpfs,
-  // TLS and test templates.
-  bool runs_as_first_format = false;
   // What is wrong with a service is no error, but goes into Project::problems. The result cannot
   // run.
   bool is_survey = false;

@@ -162,7 +162,7 @@ bool ServiceReader::choose_roots(const Value& keys, Service& service) {
   Words& roots = service.program.roots = read_roots(keys["x-drawproof"]["root"], settings_.roots);
   const bool has_image = keys["image"] || keys["build"];
   bool can_run = true;
-  if (has_image && (!roots.empty() || service.is_bank || project_.runs_as_first_format)) {
+  if (has_image && (!roots.empty() || service.is_bank)) {
     reading_.ignored.insert("image");
   } else if (has_image && !service.machines.empty()) {
     can_run = images_.find(keys, service);
@@ -187,7 +187,7 @@ bool ServiceReader::lacks_program_in_image(const Value& keys, const Service& ser
 
 void ServiceReader::read_program(const Value& keys, Service& service) {
   read_container(keys, service);
-  if (!service.is_bank && !project_.runs_as_first_format) {
+  if (!service.is_bank) {
     find_test_commands(service, project_);
   }
   service.caches = settings_.has_usual_caches ? usual_caches(service.program) : Words();

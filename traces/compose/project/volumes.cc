@@ -54,8 +54,8 @@ std::string bound_folder_of(const Value& volume) {
 
 void add_volume(const Value& item, const VolumeEntry& entry, const Value& declared,
                 Service& service) {
-  const bool copies = entry.copies_image && !item.reading.project.runs_as_first_format;
-  service.program.mounts[entry.target] = copies ? folder_in_image(service, entry.target) : "";
+  service.program.mounts[entry.target] =
+      entry.copies_image ? folder_in_image(service, entry.target) : "";
   if (entry.source.empty()) {
     return;
   }
@@ -63,8 +63,7 @@ void add_volume(const Value& item, const VolumeEntry& entry, const Value& declar
     item.fail(entry.source + " is not among the volumes at the top; a path begins with ./");
   }
   const std::string below = entry.subpath.empty() ? "" : item.guest_path("/" + entry.subpath);
-  if (const std::string folder = bound_folder_of(declared[entry.source]);
-      !folder.empty() && !item.reading.project.runs_as_first_format) {
+  if (const std::string folder = bound_folder_of(declared[entry.source]); !folder.empty()) {
     const std::string of_image = service.program.mounts[entry.target];
     add_bind_mount(
         declared[entry.source]["driver_opts"]["device"],
@@ -86,18 +85,12 @@ void add_volume(const Value& item, const VolumeEntry& entry, const Value& declar
   }
 }
 
-void add_tmpfs(const Value& item, const std::string& target, Service& service) {
-  if (!item.reading.project.runs_as_first_format) {
-    service.program.memory_folders.insert(target);
-  }
-}
-
 void add_mount(const Value& item, const Value& declared, Service& service) {
   VolumeEntry entry = volume_entry(item);
   entry.target = mount_point(service, entry.target);
   service.sources.erase(entry.target);
   service.program.read_only_mounts.erase(entry.target);
-  if (entry.is_read_only && !item.reading.project.runs_as_first_format) {
+  if (entry.is_read_only) {
     service.program.read_only_mounts.insert(entry.target);
   }
   if (entry.type == VolumeEntry::Type::bind) {
@@ -106,7 +99,7 @@ void add_mount(const Value& item, const Value& declared, Service& service) {
     add_volume(item, entry, declared, service);
   } else {
     service.program.mounts[entry.target].clear();
-    add_tmpfs(item, entry.target, service);
+    service.program.memory_folders.insert(entry.target);
   }
 }
 
@@ -134,13 +127,14 @@ void read_volumes(const Value& keys, const Value& declared, Service& service) {
   }
   for (const Value& item : keys["tmpfs"].items()) {
     const std::string text = item.text();
-    add_tmpfs(item, mount_point(service, item.guest_path(text.substr(0, text.find(':')))), service);
+    service.program.memory_folders.insert(
+        mount_point(service, item.guest_path(text.substr(0, text.find(':')))));
     if (text.find(':') != std::string::npos) {
       keys.reading.ignored.insert("the options of tmpfs");
     }
   }
   add_volumes_of_image(service);
-  if (keys["read_only"].is_true() && !keys.reading.project.runs_as_first_format) {
+  if (keys["read_only"].is_true()) {
     service.program.read_only_mounts.insert("/");
     for (const std::string& written : service.defaults().volumes) {  // these stay writable
       const std::string target = mount_point(service, "/" + written);

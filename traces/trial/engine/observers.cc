@@ -19,8 +19,8 @@ Observers::Observers(Run& run, const Play& how)
       }) {}
 
 bool Observers::needs_calls(const Setup& setup, const traces::Trace& recipe) const {
-  return (setup.programs && setup.programs->follows_calls) || how_->watches_calls ||
-         how_->seen != nullptr || recipe.scenario.contains(orders::kOrderMember) ||
+  return setup.programs || how_->seen != nullptr ||
+         recipe.scenario.contains(orders::kOrderMember) ||
          std::ranges::any_of(recipe.plan.faults,
                              [](const faults::Fault& fault) { return fault.at_call.has_value(); });
 }

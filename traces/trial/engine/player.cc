@@ -190,8 +190,7 @@ void Player::listen() {
 }
 
 void Player::attach_scene() {
-  const std::optional<Programs>& programs = setup_->programs;
-  if (!programs || (!programs->follows_calls && observers_.database_report() == nullptr)) {
+  if (!setup_->programs) {
     return;
   }
   const auto detach = [this] {

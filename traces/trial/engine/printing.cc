@@ -158,7 +158,6 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
   terminal::wants_colour(shown.color);  // refuses a wrong word before the run
   Stopper stopper(shown);
   how.tells = true;
-  how.watches_calls = setup.programs.has_value();
   how.from_second_0 = shown.verify || shown.live || !shown.break_at.empty();
   if (shown.live) {
     how.on_told = [](const std::string& host, const Told& told) {

@@ -36,8 +36,7 @@ struct Facilities {
 
 class ProgramScene : public Scene {
  public:
-  // Both are only called for Programs::follows_calls, or for a Facilities::database_report. The
-  // first comes when the recipe is known, which may be before or after a shared start-up; the
+  // The first comes when the recipe is known, which may be before or after a shared start-up; the
   // second only after that.
   virtual void attach(const Facilities& facilities) = 0;
   virtual void between_events() = 0;

@@ -99,7 +99,6 @@ std::optional<faults::Json> ReferenceRuns::ask(const traces::Trace& recipe,
 Setup with_inquiry(Setup setup, std::shared_ptr<Inquiry> inquiry) {
   if (setup.programs) {
     setup.programs->inquiry = std::move(inquiry);
-    setup.programs->follows_calls = true;
   }
   return setup;
 }

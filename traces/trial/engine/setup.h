@@ -26,14 +26,13 @@ class ReferenceRuns;
 struct Inquiry;
 
 // For machines that run unchanged programs. Their runs are slow, and what they print is not ours.
+// The scenes of such a setup are ProgramScenes (program_scene.h).
 struct Programs {
   std::string member;  // of the scenario in each trace
   faults::Json noted;  // its value, which says where the programs come from
   traces::Redactor redactor = {};
   std::shared_ptr<Boots> boots = {};  // null: each run starts up by itself
   bool may_prolong_faults = false;    // so that a long fault of a given plan has its whole length
-  // Its scenes are ProgramScenes (program_scene.h), which need their Facilities.
-  bool follows_calls = false;
   // For the answers of reference runs (reference_runs.h). Null: its scenes ask for none.
   std::shared_ptr<traces::SharedMemo> memo = {};
   // Of one run.
