@@ -207,4 +207,10 @@ BlindSpots blind_spots_from(const faults::Json& list) {
   return spots;
 }
 
+std::string service_of(const std::string& host) {
+  const std::size_t last = host.find_last_not_of("0123456789");
+  const bool has_number = last != std::string::npos && last > 0 && last + 1 < host.size();
+  return has_number && host[last] == '-' ? host.substr(0, last) : host;
+}
+
 }  // namespace traces

@@ -87,4 +87,7 @@ faults::Json json_of(const BlindSpots& spots);
 // faults::Json::exception.
 BlindSpots blind_spots_from(const faults::Json& list);
 
+// "shop" for the replica "shop-2".
+std::string service_of(const std::string& host);
+
 }  // namespace traces

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "system/input/options.h"
-#include "traces/writer.h"
+#include "traces/json_text.h"
 
 namespace traces {
 namespace {

@@ -1,10 +1,10 @@
 // Text for reports. Only sources include it, for the reason that system/input/format.h gives.
 #pragma once
 
+#include <chrono>
 #include <map>
 
-#include "faults/input.h"
-#include "simnet/time.h"
+#include "system/input/input.h"
 #include "system/input/say.h"
 #include "traces/inert.h"
 
@@ -23,7 +23,8 @@ void say(fmt::format_string<Values...> format, Values&&... values) {
 }
 
 inline double seconds(std::int64_t us) { return static_cast<double>(us) / 1e6; }
-inline double seconds(simnet::Time time) {
+template <class Clock>
+double seconds(std::chrono::time_point<Clock> time) {
   return std::chrono::duration<double>(time.time_since_epoch()).count();
 }
 
@@ -48,8 +49,8 @@ inline std::string escaped(std::string_view text, const std::map<char, std::stri
 }
 
 template <class Things, class Make>
-faults::Json json_list(const Things& things, const Make& make) {
-  faults::Json list = faults::Json::array();
+input::Json json_list(const Things& things, const Make& make) {
+  input::Json list = input::Json::array();
   for (const auto& thing : things) {
     list.push_back(make(thing));
   }

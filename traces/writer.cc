@@ -108,11 +108,6 @@ std::vector<Checkpoint> thinned(const std::vector<Checkpoint>& checkpoints) {
   return few;
 }
 
-std::string legible(const std::string& text) {
-  return Json::parse(Json(text).dump(-1, ' ', false, Json::error_handler_t::replace))
-      .get<std::string>();
-}
-
 void save(const Trace& trace, const std::string& path, bool replace, const std::string& option) {
   const std::string text = to_text(trace);
   if (text.size() > kTraceLimit_bytes) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "system/input/options.h"
+#include "traces/json_text.h"
 #include "traces/trace.h"
 
 namespace traces {
@@ -18,10 +19,6 @@ std::string to_text(const Trace& trace);
 
 // Keeps at most kCheckpointsMax checkpoints, evenly spaced, and always the last one.
 std::vector<Checkpoint> thinned(const std::vector<Checkpoint>& checkpoints);
-
-// Replaces invalid UTF-8, as to_text() does. So the text is equal to what a reader of the file
-// gets.
-std::string legible(const std::string& text);
 
 using input::check_can_save;
 using input::save_text;

@@ -4,8 +4,6 @@
 #include <ranges>
 #include <utility>
 
-#include "traces/trace.h"
-
 namespace calls {
 namespace {
 
@@ -63,7 +61,9 @@ bool Live::has_unseen_locks(simnet::HostId host) const {
   return found != sqlite_.end() && found->second.are_unseen();
 }
 
-std::int64_t Live::now_us() const { return traces::microseconds(world_.now()); }
+std::int64_t Live::now_us() const {
+  return world_.now().time_since_epoch() / std::chrono::microseconds(1);
+}
 
 void Live::on_packet(const simnet::Link& link, const simnet::Packet& packet) {
   using enum simnet::Packet::Type;

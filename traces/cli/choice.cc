@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "traces/commands/prove/plan.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/origin.h"
 #include "traces/compose/project/loader.h"

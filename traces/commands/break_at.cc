@@ -3,6 +3,7 @@
 #include <csignal>
 #include <fstream>
 
+#include "faults/input.h"
 #include "system/input/options.h"
 #include "traces/text.h"
 

@@ -5,10 +5,9 @@
 
 #include "simnet/disk.h"
 #include "traces/search/aimed/seen.h"
-#include "traces/story/call_rows.h"
 #include "traces/text.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 // "fault 1, partition at 8.1 s for 18 s"
@@ -34,7 +33,7 @@ traces::BlindSpots blind_spots_of(const faults::Plan& plan,
     }
     std::set<std::string> services(fault.regions.begin(), fault.regions.end());
     for (const std::string& host : fault.hosts) {
-      services.insert(story::service_of(host));
+      services.insert(traces::service_of(host));
     }
     spots.insert({.kind = aim::blind_spot_for(outcomes[i]),
                   .services = {services.begin(), services.end()},
@@ -56,4 +55,4 @@ traces::BlindSpots spared_files_of(const simnet::Host& host, const std::string& 
   return spots;
 }
 
-}  // namespace commands
+}  // namespace search

@@ -12,7 +12,7 @@
 #include "simnet/host.h"
 #include "traces/blind_spot.h"
 
-namespace commands {
+namespace search {
 
 enum class Faults : std::uint8_t { drawn, given };
 
@@ -25,4 +25,4 @@ traces::BlindSpots blind_spots_of(const faults::Plan& plan,
 traces::BlindSpots spared_files_of(const simnet::Host& host, const std::string& service,
                                    const std::function<std::string(std::string_view)>& cleaned);
 
-}  // namespace commands
+}  // namespace search

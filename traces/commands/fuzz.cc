@@ -390,7 +390,7 @@ void add_options(CLI::App& fuzz, FuzzArguments& options) {
 int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArguments& given) {
   const bool has_limit = command.count("--hang-after") != 0;
   const auto set_limit = [has_limit](const std::string& text) {
-    runs::set_hang_limit({.us = fuzz::parse_duration(text, "--hang-after"), .is_given = has_limit});
+    runs::set_hang_limit({.us = input::parse_duration(text, "--hang-after"), .is_given = has_limit});
   };
   if (has_limit) {  // the choice may start the system up
     set_limit(given.hang_after);

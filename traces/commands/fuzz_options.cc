@@ -35,7 +35,7 @@ void FuzzOptions::check() {
     schedule.runs = natural(runs, "--runs", 1);
   }
   if (runs.empty() || !time.empty()) {
-    fuzzer.time_us = fuzz::parse_duration(time.empty() ? kTimeDefault : time, "--time");
+    fuzzer.time_us = input::parse_duration(time.empty() ? kTimeDefault : time, "--time");
   }
   if (scenario_names.empty()) {
     scenario_names = system.about.scenario_names();
@@ -60,7 +60,7 @@ void FuzzOptions::check() {
   fuzzer.search = *mode;
   fuzzer.stops_at_first = stops_at_first;
   search_of(shrink, "--shrink");
-  fuzzer.pool.hang_after_us = fuzz::parse_duration(hang_after, "--hang-after");
+  fuzzer.pool.hang_after_us = input::parse_duration(hang_after, "--hang-after");
   fuzzer.pool.jobs = jobs.empty() ? terminal::processors() : natural(jobs, "--jobs", 1, 1024);
   schedule.repeat_percent = static_cast<unsigned>(natural(repeat, "--repeat", 0, 100));
   schedule.seed_base = seed_base.empty() ? terminal::new_seed_base(system.about.commit)

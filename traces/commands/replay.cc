@@ -9,9 +9,9 @@
 #include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
+#include "traces/json_text.h"
 #include "traces/runs/rerun.h"
 #include "traces/search/stored/retry.h"
-#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/paper.h"
@@ -67,7 +67,7 @@ std::optional<std::string> change(const runs::System& system, const WhatIf& what
                             {"added", what_if.with.size()},
                             {"before", before ? to_json(before->trace.verdict) : faults::Json()},
                             {"events", events}};
-    traces::say("{}\n", story::dumped(line));
+    traces::say("{}\n", traces::dumped(line));
   }
   return note_line("Changed",
                    fmt::format("faults removed: {}, added: {}", removed, what_if.with.size())) +
@@ -128,7 +128,7 @@ std::optional<std::string> retry_after_edit(const runs::System& system, const Wh
   }
   trace = now.trace;
   if (json) {
-    traces::say("{}\n", story::dumped(
+    traces::say("{}\n", traces::dumped(
                             {{"type", "retry"}, {"status", now.status()}, {"words", now.words()}}));
   }
   const bool has_moved = now.result == search::Retried::Result::fails && !now.why.empty();
@@ -193,10 +193,6 @@ int run_replay(const Chosen& chosen, const WhatIf& what_if, Shown& shown) {
 }
 
 }  // namespace
-
-std::string note_line(const char* label, const std::string& text) {
-  return terminal::harmless(fmt::format("{:15}{}", label, text));
-}
 
 int not_retold(const runs::System& system, const std::string& file) {
   if (terminal::interrupted()) {
@@ -326,7 +322,11 @@ CLI::App& replay_command(CLI::App& program, const Choose& choose, Shown& shown, 
   add_stops(replay, shown);
   add_changes(replay, *what_if);
   const auto work = [&shown, &replay, what_if, replay_path](const Chosen& chosen) {
-    const std::optional<int> code = replay_path ? replay_path(what_if->file, replay) : std::nullopt;
+    std::vector<std::string> given;
+    for (const CLI::Option* const option : replay.parse_order()) {
+      given.push_back(option->get_name());
+    }
+    const std::optional<int> code = replay_path ? replay_path(what_if->file, given) : std::nullopt;
     return code ? *code : run_replay(chosen, *what_if, shown);
   };
   when_chosen(replay, action, [=] { return choose({.traces = {what_if->file}}); }, work);

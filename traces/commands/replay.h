@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "traces/commands/words.h"
 #include "traces/runs/system.h"
 
 namespace CLI {
@@ -67,9 +68,6 @@ int not_retold(const runs::System& system, const std::string& file);
 
 // In place of the verdict, for a run that the user has stopped before its end.
 inline constexpr const char* kStoppedRow = "Stopped        as asked, and nothing failed so far\n";
-
-// Replaces control characters, because the text may come from a file.
-std::string note_line(const char* label, const std::string& text);
 
 // Prints the report, and returns the exit code.
 int conclude(Replayed replayed, bool verify);

@@ -8,6 +8,7 @@
 #include "traces/commands/explain.h"
 #include "traces/commands/system_words.h"
 #include "traces/commands/words.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"

@@ -5,7 +5,6 @@
 #include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
 #include "traces/commands/words.h"
-#include "traces/shrink/driver/make_small.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"

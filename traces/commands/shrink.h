@@ -1,30 +1,12 @@
 // Makes the recipe of a failing trace small, for the command `shrink` and for others.
 #pragma once
 
-#include "traces/commands/budget.h"
-#include "traces/runs/system.h"
+#include "traces/shrink/driver/make_small.h"
 
 namespace commands {
 
-struct Small {
-  traces::Trace trace;
-  std::size_t runs = 0;
-  bool whole = true;    // false: the budget ended before everything was tried
-  std::string summary;  // a line on what is left
-  std::string report;   // that, the sizes, the failure and what the search has cost
-  // The verdict without each of its faults. Null: it was not shown that all are needed.
-  std::optional<std::vector<traces::Verdict>> without = {};
-};
-
-// Removes faults first, and then the rest. Null: the trace does not fail as it says.
-std::optional<Small> make_small(const runs::System& system, traces::Trace trace,
-                                const Search& search);
-
-// The same from one file to another. Says why if it returns null.
+// make_small() from one file to another. Says why if it returns null.
 std::optional<Small> shrink_file(const runs::System& system, const std::string& file,
                                  const std::string& out, bool replace, const Search& search);
-
-// How many faults, intents and steps the recipe has.
-std::size_t parts_of(const traces::Trace& trace);
 
 }  // namespace commands

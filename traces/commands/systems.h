@@ -10,9 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/prove/plan.h"
 #include "traces/commands/replay.h"
+#include "traces/commands/words.h"
 #include "traces/runs/system.h"
+#include "traces/search/proving.h"
 #include "traces/terminal/exit_code.h"
 
 namespace CLI {
@@ -45,14 +46,15 @@ struct Chosen {
   std::shared_ptr<const runs::System> system;
   // For `replay` and --seed. It gets `system`, or what System::select() has made of it.
   std::function<Replayed(const runs::System&, const Showing&)> show = show_verdict;
-  std::function<ProofPlan(const runs::System&, const search::Proving&)> plan_proofs =
-      plan_of_faults;
+  // For `prove`. Empty: plan_of_faults() (prove/plan.h).
+  std::function<search::ProofPlan(const runs::System&, const search::Proving&)> plan_proofs = {};
 };
 using Choose = std::function<Chosen(const Clues&)>;
 
 // Replays a counterexample that is no trace, and returns the exit code. Null: the file is none.
-using ReplayPath =
-    std::function<std::optional<int>(const std::string& file, const CLI::App& replay)>;
+// `given`: the names of the options on the command line.
+using ReplayPath = std::function<std::optional<int>(const std::string& file,
+                                                    const std::vector<std::string>& given)>;
 
 // A system that is compiled into `drawproof`, with the commands that only it has.
 struct Bundled {

@@ -32,7 +32,7 @@ simnet::Time virtual_time(const std::string& text, const std::string& option) {
 }
 
 double budget_s(const std::string& text, const std::string& option) {
-  return text == "0" ? 0 : static_cast<double>(fuzz::parse_duration(text, option)) / 1e6;
+  return text == "0" ? 0 : static_cast<double>(input::parse_duration(text, option)) / 1e6;
 }
 
 Period::Period(const std::string& from_text, const std::string& until_text)
@@ -80,6 +80,10 @@ void make_folder(const std::string& folder, const std::string& option) {
 std::string small_file(const std::string& file) {
   const std::filesystem::path path(file);
   return (path.parent_path() / (path.stem().string() + ".small.json")).string();
+}
+
+std::string note_line(const char* label, const std::string& text) {
+  return input::harmless(fmt::format("{:15}{}", label, text));
 }
 
 std::string quoted(const std::string& text) {

@@ -12,11 +12,16 @@
 
 namespace commands {
 
+using enum input::ExitCode;
+
 struct SeedRange {
   std::uint64_t first = 1;
   std::uint64_t last = 1;
   std::uint64_t count() const { return last - first + 1; }
 };
+
+// Replaces control characters, because the text may come from a file.
+std::string note_line(const char* label, const std::string& text);
 
 // Quotes a text so that a POSIX shell reads it as one word.
 std::string quoted(const std::string& text);

@@ -76,7 +76,7 @@ void BankWatch::add_spots(traces::BlindSpot::Kind kind, Words subjects) {
   const std::string& caller = is_of_refund ? latest_refunder_ : latest_payer_;
   for (const std::string& subject : subjects) {
     traces::add(blind_spots_, {{.kind = kind,
-                                .services = {story::service_of(caller)},
+                                .services = {traces::service_of(caller)},
                                 .subject = run_.cleaned(subject)}});
   }
 }

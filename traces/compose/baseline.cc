@@ -4,10 +4,10 @@
 
 #include "system/input/options.h"
 #include "traces/fuzz/quota_names.h"
+#include "traces/json_text.h"
 #include "traces/plain_text.h"
 #include "traces/runs/processes/apart.h"
 #include "traces/runs/processes/hang_limit.h"
-#include "traces/story/json.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
@@ -217,7 +217,7 @@ Json run_without_faults(const Project& project, const MakeSetup& make_setup,
     }
     const trial::Played played = play(calm, how);
     progress.clear();
-    return story::dumped(report_of(played));
+    return traces::dumped(report_of(played));
   };
   // A guest that computes without end is stopped a moment earlier, and is then named.
   const std::optional<std::string> text =

@@ -10,8 +10,8 @@
 #include "traces/compose/places.h"
 #include "traces/compose/project/date.h"
 #include "traces/compose/targets.h"
+#include "traces/json_text.h"
 #include "traces/runs/processes/snapshot.h"
-#include "traces/story/json.h"
 #include "traces/terminal/snapshot_memory.h"
 #include "traces/text.h"
 #include "traces/trial/bank.h"
@@ -147,7 +147,7 @@ std::shared_ptr<ComposeSystem> system_of(const Project& project, const ScenePlan
                                          trial::Setup setup, const std::string& called_as,
                                          const Json& files) {
   auto system = std::make_shared<ComposeSystem>(std::move(setup), project.file, called_as);
-  system->about.scenarios.front().content = story::dumped(
+  system->about.scenarios.front().content = traces::dumped(
       {{kScenarioMember, noted_of(project, plan)}, {"files", files}, {"quotas", plan.expected}});
   for (const auto& [name, value] : project.variables) {
     system->about.command +=

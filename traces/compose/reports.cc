@@ -4,7 +4,7 @@
 
 #include "properties/linearizability/input_error.h"
 #include "traces/fuzz/finding.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -88,7 +88,7 @@ void Reports::take_message(simnet::Host& host, const std::string& line) {
         after_setup();
       }
     } else if (!message.contains("antithesis_sdk") && !message.contains("antithesis_guidance")) {
-      run_.tell(host, "reports " + run_.cleaned(story::dumped(message)));
+      run_.tell(host, "reports " + run_.cleaned(traces::dumped(message)));
     }
   } catch (const faults::InputError& error) {
     run_.violated(kAssertionsAreRead, host.name() + ": " + error_in(line, error));
@@ -127,11 +127,11 @@ void Reports::take_assertion(simnet::Host& host, const faults::Json& assertion) 
   const std::string what =
       (type == "always" ? "finds it false" : "reaches what should be unreachable") +
       (has_place ? " at " + run_.cleaned(place.at("file").get<std::string>()) + ":" +
-                       story::dumped(place.at("begin_line"))
+                       traces::dumped(place.at("begin_line"))
                  : "") +
       (details.empty()
            ? ""
-           : ", with " + traces::legible(run_.cleaned(story::dumped(details)).substr(0, 400)));
+           : ", with " + traces::legible(run_.cleaned(traces::dumped(details)).substr(0, 400)));
   if (has_place && run_.violations().empty()) {
     first_failure = {
         {"machine", host.name()},

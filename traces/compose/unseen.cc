@@ -30,7 +30,7 @@ traces::BlindSpots spared_files(const Replicas& replicas, const trial::Run& run)
   traces::BlindSpots spots;
   const auto cleaned = [&run](std::string_view path) { return run.cleaned(path); };
   for (const Replica& replica : replicas) {
-    spots.merge(commands::spared_files_of(*replica.host, replica.service.name, cleaned));
+    spots.merge(search::spared_files_of(*replica.host, replica.service.name, cleaned));
   }
   return spots;
 }

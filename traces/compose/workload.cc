@@ -5,7 +5,7 @@
 #include <map>
 
 #include "traces/calls/sql_effects.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -231,7 +231,7 @@ traces::BlindSpots blind_spots_of(const Workload& workload, const trial::Run& ru
   }
   for (const std::string& operation : calls_of_stored_code(workload)) {
     traces::add(spots, {{.kind = SpotKind::stored_code,
-                         .subject = story::shortened(run.cleaned(operation), kStatement_bytes)}});
+                         .subject = traces::shortened(run.cleaned(operation), kStatement_bytes)}});
   }
   return spots;
 }

@@ -6,7 +6,7 @@
 
 #include "traces/explain/disturbed.h"
 #include "traces/explain/short_text.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace run_diff {
@@ -90,7 +90,7 @@ std::string brief_fields(const NamedValues& all, const Ids& ids, const NamedValu
     // The operation of a query of GraphQL stands in the request's words.
     if (all[i].first != "query" && all[i] != NamedValue("", "null")) {
       fields.emplace_back(last_name_of(all[i].first),
-                          story::shortened(all[i].second, kBriefValue_bytes));
+                          traces::shortened(all[i].second, kBriefValue_bytes));
     }
   }
   return fields_text(fields);
@@ -187,7 +187,7 @@ std::string brief_route(const Run& run, std::size_t call) {
   if (it.is_script()) {
     cut_common_beginning(run, call, words);
     if (constexpr std::size_t kScript_bytes = 215; run.ids.in_request(call).empty()) {
-      return story::shortened(words, kScript_bytes);  // its arguments say nothing
+      return traces::shortened(words, kScript_bytes);  // its arguments say nothing
     }
   }
   words = with_short_times(it.is_sql() ? brief_statement(words) : words);
@@ -214,7 +214,7 @@ std::string brief_answer(const Run& run, std::size_t call, const story::CallRow*
     });
   }
   const std::string words = with_short_times(with_short_ids(run, brief_cells(it, other)));
-  return story::shortened(words, kBriefRows_bytes) +
+  return traces::shortened(words, kBriefRows_bytes) +
          (has_body(it) ? with_short_ids(run, brief_fields(news, {}, others)) : "");
 }
 

@@ -5,7 +5,7 @@
 #include "traces/explain/call_words.h"
 #include "traces/explain/disturbed.h"
 #include "traces/explain/short_text.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace run_diff {
@@ -185,7 +185,7 @@ class ChosenRows {
       row.mark = Mark::none;
       row.kind = "answer";
       row.who = run_.story.hosts[it.caller].name;
-      row.what = "gets the answer of " + story::shortened(it.operation, kOperation_bytes);
+      row.what = "gets the answer of " + traces::shortened(it.operation, kOperation_bytes);
       row.more.clear();
       row.steps.erase(row.steps.begin());
       rows_.push_back(std::move(row));

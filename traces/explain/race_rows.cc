@@ -5,8 +5,8 @@
 
 #include "traces/calls/sql.h"
 #include "traces/calls/words.h"
+#include "traces/json_text.h"
 #include "traces/plain_text.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace story {
@@ -20,7 +20,7 @@ constexpr const char* kImplicitCommit = "(the database commits)";
 
 std::string brief_answer(const calls::Call& call, const traces::Redactor& redactor) {
   const std::string words = call.answer ? traces::plain_text(answer_words(call, redactor)) : "";
-  return words == "SELECT 0" ? "no rows" : shortened(words, kBriefAnswer_bytes);
+  return words == "SELECT 0" ? "no rows" : traces::shortened(words, kBriefAnswer_bytes);
 }
 
 // The call as far as this step concerns it.
@@ -252,7 +252,7 @@ std::string brief_request(const calls::Call& call, const traces::Redactor& redac
     return words;
   }
   // The second cut may fall into a character.
-  return shortened(words, kHead_bytes) +
+  return traces::shortened(words, kHead_bytes) +
          traces::plain_text(words.substr(words.size() - kTail_bytes));
 }
 

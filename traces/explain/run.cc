@@ -200,7 +200,7 @@ class ParentFinder {
 
 Run::Run(const story::Story& told, const Calls& rows) : story(told), calls(rows), ids(rows) {
   for (const story::Host& host : story.hosts) {
-    services_.push_back(story::service_of(host.name));
+    services_.push_back(traces::service_of(host.name));
   }
   find_groups();
   find_routines();

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "traces/calls/sql_tokens.h"
+#include "traces/json_text.h"
 #include "traces/plain_text.h"
-#include "traces/story/json.h"
 
 namespace run_diff {
 namespace {
@@ -161,7 +161,7 @@ std::string cut_in_the_middle(const std::string& words, std::size_t most_bytes) 
     tail = space;
   }
   // The second cut may fall into a character.
-  return story::shortened(words, head) + traces::plain_text(words.substr(tail));
+  return traces::shortened(words, head) + traces::plain_text(words.substr(tail));
 }
 
 std::size_t lines_of_words(const std::string& words, std::size_t width) {

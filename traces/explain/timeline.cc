@@ -10,8 +10,8 @@
 #include "traces/explain/row_words.h"
 #include "traces/explain/short_text.h"
 #include "traces/explain/table_rows.h"
+#include "traces/json_text.h"
 #include "traces/story/in_order.h"
-#include "traces/story/json.h"
 #include "traces/story/slice.h"
 #include "traces/story/words.h"
 #include "traces/text.h"
@@ -169,9 +169,9 @@ class TimelineMaker {
       constexpr std::size_t kOperation_bytes = 28;
       faults::Json fault = faults::Json::parse(span.detail);
       faults::Json& site = fault.at("at_call");
-      site["operation"] = story::shortened(site.at("operation"), kOperation_bytes);
+      site["operation"] = traces::shortened(site.at("operation"), kOperation_bytes);
       site.erase("number");
-      span.detail = story::dumped(fault);
+      span.detail = traces::dumped(fault);
     }
     return span;
   }
@@ -215,7 +215,7 @@ class TimelineMaker {
     if (it.printed) {
       row.what =
           "prints \"" +
-          story::shortened(without_time_stamp(*it.printed), is_new ? kLog_bytes : kOfCheck_bytes) +
+          traces::shortened(without_time_stamp(*it.printed), is_new ? kLog_bytes : kOfCheck_bytes) +
           "\"";
     }
   }

@@ -3,7 +3,8 @@
 #include <map>
 #include <utility>
 
-#include "traces/story/json.h"
+#include "faults/input.h"
+#include "traces/json_text.h"
 
 namespace exports {
 namespace {
@@ -43,7 +44,7 @@ class Timeline {
     for (const auto& [order, line] : lines_) {
       events += (events.empty() ? "" : ",\n") + line;
     }
-    return "{\"displayTimeUnit\":\"ms\",\"otherData\":" + story::dumped(about()) +
+    return "{\"displayTimeUnit\":\"ms\",\"otherData\":" + traces::dumped(about()) +
            ",\"traceEvents\":[\n" + events + "\n]}\n";
   }
 
@@ -58,7 +59,7 @@ class Timeline {
   // `rank` orders the events of one moment. A slice has the rank -length, so that longer slices
   // come before the shorter ones inside them. Events that refer to slices have higher ranks.
   void add(Time_us at, std::int64_t rank, Json event) {
-    lines_.emplace(std::pair(at, rank), story::dumped(event));
+    lines_.emplace(std::pair(at, rank), traces::dumped(event));
   }
 
   Json event(const char* phase, const std::string& name, const char* category, int pid,

@@ -3,7 +3,8 @@
 #include <map>
 #include <vector>
 
-#include "traces/story/json.h"
+#include "faults/input.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace exports {
@@ -71,7 +72,7 @@ class Lines {
  private:
   const std::string& host(story::HostIndex index) const { return story_.hosts[index].name; }
 
-  void add(story::Time_us at, const Json& json) { lines_.emplace(at, story::dumped(json)); }
+  void add(story::Time_us at, const Json& json) { lines_.emplace(at, traces::dumped(json)); }
 
   void add_message(const story::Message& message) {
     const bool arrived = message.arrived_us != story::kNever;
@@ -139,10 +140,10 @@ std::string head(const Story& story) {
               {"note", recipe.note},
               {"reproduce", recipe.reproduce},
               {"end_us", story.end_us}};
-  std::string text = story::dumped(run) + "\n";
+  std::string text = traces::dumped(run) + "\n";
   for (const story::Host& host : story.hosts) {
     text +=
-        story::dumped(
+        traces::dumped(
             {{"type", "host"}, {"name", host.name}, {"role", host.role}, {"region", host.region}}) +
         "\n";
   }

@@ -4,9 +4,9 @@
 #include <iterator>
 #include <string_view>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 
-namespace fuzz {
+namespace input {
 namespace {
 
 struct Unit {
@@ -18,7 +18,7 @@ constexpr Unit kUnits[] = {{"h", 3'600'000'000}, {"m", 60'000'000}, {"s", 1'000'
 constexpr std::int64_t kMax_us = 365LL * 24 * 3'600'000'000;
 
 [[noreturn]] void fail(const std::string& option, const std::string& why, const std::string& text) {
-  throw faults::InputError(option + ": " + why + ", got \"" + text + "\"");
+  throw InputError(option + ": " + why + ", got \"" + text + "\"");
 }
 
 // The index of the unit with which the text begins, or the number of units if there is none.
@@ -72,4 +72,4 @@ std::int64_t parse_duration(const std::string& text, const std::string& option) 
   return total_us;
 }
 
-}  // namespace fuzz
+}  // namespace input

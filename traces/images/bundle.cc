@@ -9,7 +9,7 @@ namespace images {
 namespace {
 
 namespace fs = std::filesystem;
-using faults::Json;
+using input::Json;
 
 constexpr const char* kOfDocker = "manifest.json";
 constexpr const char* kOfLayout = "index.json";
@@ -52,7 +52,7 @@ Bundle::Bundle(std::string path) : path_(std::move(path)), is_folder_(fs::is_dir
     scan_archive();
   }
   if (!document(kOfDocker) && !document(kOfLayout)) {
-    throw faults::InputError(
+    throw input::InputError(
         path_ +
         ": expected what `docker save` writes, or an OCI layout; it has neither "
         "manifest.json nor index.json");
@@ -65,7 +65,7 @@ Bundle::Bundle(std::string path) : path_(std::move(path)), is_folder_(fs::is_dir
       list_saved_images();
     }
   } catch (const Json::exception& error) {
-    throw faults::InputError(path_ + ": expected the manifest of an image: " + error.what());
+    throw input::InputError(path_ + ": expected the manifest of an image: " + error.what());
   }
 }
 
@@ -91,7 +91,7 @@ void Bundle::scan_archive() {
     if (kept_bytes > kAllDocuments_bytes || ++members > kMostMembers ||
         entry->size > Limits().unpacked_bytes ||
         (all_bytes += entry->size) > kImagesOfArchive * Limits().unpacked_bytes) {
-      throw faults::InputError(
+      throw input::InputError(
           path_ +
           ": expected at most 100,000 members, 16 GiB in one of them, 64 GiB in all, and "
           "64 MiB of manifests");
@@ -122,11 +122,11 @@ std::optional<std::string> Bundle::document(const std::string& member) const {
 Json Bundle::parsed(const std::string& member) {
   const std::optional<std::string> text = document(member);
   if (!text) {
-    throw faults::InputError(path_ + ": expected JSON of at most 4 MiB in its member " + member);
+    throw input::InputError(path_ + ": expected JSON of at most 4 MiB in its member " + member);
   }
   parsed_bytes_ += text->size();
   if (parsed_bytes_ > kAllDocuments_bytes) {
-    throw faults::InputError(path_ + ": expected at most 64 MiB of manifests and configurations");
+    throw input::InputError(path_ + ": expected at most 64 MiB of manifests and configurations");
   }
   return input::parse_json(*text, path_ + ": " + member);
 }
@@ -173,9 +173,9 @@ void Bundle::list_layout(const Json& index, const std::vector<std::string>& name
   const Json& descriptors = index.at("manifests");
   if (depth > kDeepest || descriptors.size() > kMostManifests ||
       images_.size() > kMostManifests * kMostManifests / 16) {
-    throw faults::InputError(path_ +
-                             ": expected at most 256 manifests in an index, 3 levels of "
-                             "indexes, and 4,096 images");
+    throw input::InputError(path_ +
+                            ": expected at most 256 manifests in an index, 3 levels of "
+                            "indexes, and 4,096 images");
   }
   for (const Json& descriptor : descriptors) {
     std::vector<std::string> own = names_in(descriptor);
@@ -213,13 +213,13 @@ void Bundle::prepare(const std::string& folder, const Limits& limits) {
   std::vector<char> buffer(kBuffer_bytes);
   for (std::uint64_t all = 0; const std::size_t count = source(buffer);) {
     if ((all += count) > limits.unpacked_bytes) {
-      throw faults::InputError(fmt::format("{}: expected at most {} MiB without its compression",
-                                           path_, limits.unpacked_bytes >> 20U));
+      throw input::InputError(fmt::format("{}: expected at most {} MiB without its compression",
+                                          path_, limits.unpacked_bytes >> 20U));
     }
     plain.write(buffer.data(), static_cast<std::streamsize>(count));
   }
   if (!plain.flush()) {
-    throw faults::InputError(plain_path_ + ": it cannot be written; is the disk full?");
+    throw input::InputError(plain_path_ + ": it cannot be written; is the disk full?");
   }
 }
 
@@ -237,7 +237,7 @@ ByteSource Bundle::open(const std::string& member) const {
       }
     }
   }
-  throw faults::InputError(path_ + ": expected the layer " + member + ", which its manifest names");
+  throw input::InputError(path_ + ": expected the layer " + member + ", which its manifest names");
 }
 
 }  // namespace images

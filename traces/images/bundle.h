@@ -1,12 +1,12 @@
 // A bundle has images: what `docker save` writes, or an OCI image layout, each as a tar archive or
-// as a folder. Errors everywhere: faults::InputError.
+// as a folder. Errors everywhere: input::InputError.
 #pragma once
 
 #include <map>
 #include <string>
 #include <vector>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 #include "traces/images/limits.h"
 #include "traces/images/tar_reader.h"
 
@@ -39,11 +39,11 @@ class Bundle {
   void scan_archive();
   std::string real_member(const std::string& member) const;
   std::optional<std::string> document(const std::string& member) const;
-  faults::Json parsed(const std::string& member);
+  input::Json parsed(const std::string& member);
   ListedImage listed(const std::string& configuration);
   void list_saved_images();
-  void list_layout(const faults::Json& index, const std::vector<std::string>& names, int depth);
-  std::vector<std::string> names_in(const faults::Json& descriptor) const;
+  void list_layout(const input::Json& index, const std::vector<std::string>& names, int depth);
+  std::vector<std::string> names_in(const input::Json& descriptor) const;
 
   const std::string path_;
   const bool is_folder_;

@@ -13,15 +13,15 @@ namespace images {
 namespace {
 
 namespace fs = std::filesystem;
-using faults::Json;
+using input::Json;
 
 constexpr std::string_view kAlgorithm = "sha256:";
 constexpr int kImageVersion = 1;  // of image.json; release 0.4.0 has written it without the member
 
 std::string hash_of_text(const std::string& text) { return crypto::hex_of(crypto::sha256(text)); }
 
-faults::InputError cache_error(const fs::filesystem_error& error) {
-  return faults::InputError(
+input::InputError cache_error(const fs::filesystem_error& error) {
+  return input::InputError(
       fmt::format("the cache of images: {}: {}; DRAWPROOF_CACHE names another folder",
                   error.path1().string(), error.code().message()));
 }
@@ -102,7 +102,7 @@ std::shared_ptr<const Image> Cache::find(const std::string& digest) const {
   // A later release may be using its files, so it is not replaced like a damaged one.
   if (stored.contains("version") && stored.at("version").is_number() &&
       stored.at("version") > kImageVersion) {
-    throw faults::InputError(
+    throw input::InputError(
         fmt::format("{}/image.json: version: expected {}, got {}. A later release of drawproof has "
                     "written it; DRAWPROOF_CACHE names another folder",
                     folder, kImageVersion, stored.at("version").dump()));
@@ -144,15 +144,15 @@ void Cache::apply_layer(FileTree& tree, ByteSource packed, const std::string& wh
   std::vector<char> buffer(kBuffer_bytes);
   for (std::size_t padding = 0; const std::size_t count = hashed(buffer);) {
     if ((padding += count) > kLargestPadding_bytes) {
-      throw faults::InputError(where + ": expected at most 16 MiB after its last file");
+      throw input::InputError(where + ": expected at most 16 MiB after its last file");
     }
   }
   crypto::Digest digest{};
   EVP_DigestFinal_ex(hash.get(), digest.data(), nullptr);
   if (const std::string found = std::string(kAlgorithm) + crypto::hex_of(digest);
       found != expected_digest) {
-    throw faults::InputError(fmt::format("{} is damaged: expected the digest {}, got {}", where,
-                                         expected_digest, found));
+    throw input::InputError(fmt::format("{} is damaged: expected the digest {}, got {}", where,
+                                        expected_digest, found));
   }
 }
 
@@ -163,7 +163,7 @@ std::shared_ptr<const Image> Cache::unpack(Bundle& bundle, const ListedImage& li
     defaults_in(configuration);
     const std::vector<std::string> digests = configuration.at("rootfs").at("diff_ids");
     if (digests.size() != listed.layers.size() || digests.size() > limits_.layers) {
-      throw faults::InputError(
+      throw input::InputError(
           fmt::format("{}: expected at most {} layers, and a digest for each; got {} and {}",
                       bundle.path(), limits_.layers, listed.layers.size(), digests.size()));
     }
@@ -189,14 +189,14 @@ std::shared_ptr<const Image> Cache::unpack(Bundle& bundle, const ListedImage& li
       fs::rename(work.path() + "/image", place, lost_race);
     }
   } catch (const Json::exception& error) {
-    throw faults::InputError(bundle.path() +
-                             ": expected the configuration of an image: " + error.what());
+    throw input::InputError(bundle.path() +
+                            ": expected the configuration of an image: " + error.what());
   } catch (const fs::filesystem_error& error) {
     throw cache_error(error);
   }
   std::shared_ptr<const Image> image = find(digest);
   if (!image) {
-    throw faults::InputError(folder_ + ": the image " + digest + " cannot be put there");
+    throw input::InputError(folder_ + ": the image " + digest + " cannot be put there");
   }
   return image;
 }

@@ -6,7 +6,7 @@
 //   unfinished/            what is being unpacked
 //
 // An image appears there whole or not at all, so several processes may use one cache. Anything in
-// it may be deleted while none runs. Errors everywhere: faults::InputError.
+// it may be deleted while none runs. Errors everywhere: input::InputError.
 #pragma once
 
 #include <memory>
@@ -44,8 +44,8 @@ class Cache {
   std::shared_ptr<const Image> unpack(Bundle& bundle, const ListedImage& listed) const;
 
   // Null: nothing is noted under this key.
-  faults::Json noted(const std::string& key) const;
-  void note(const std::string& key, const faults::Json& value) const;
+  input::Json noted(const std::string& key) const;
+  void note(const std::string& key, const input::Json& value) const;
 
  private:
   void apply_layer(FileTree& tree, ByteSource packed, const std::string& where,

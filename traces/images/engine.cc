@@ -11,7 +11,7 @@
 #include <csignal>
 #include <vector>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 
 namespace images {
 namespace {
@@ -86,7 +86,7 @@ void save_from_engine(const std::string& engine, const std::string& name, const 
   const EngineAnswer answer =
       run_engine({engine, "save", "--output", file, name}, STDERR_FILENO, std::chrono::minutes(30));
   if (!answer.has_succeeded) {
-    throw faults::InputError(engine + " save " + name + " has failed: " + answer.output);
+    throw input::InputError(engine + " save " + name + " has failed: " + answer.output);
   }
 }
 

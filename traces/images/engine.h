@@ -10,7 +10,7 @@ namespace images {
 // REQUIRES, also below: is_valid_name(name).
 std::optional<std::string> id_in_engine(const std::string& engine, const std::string& name);
 
-// Errors: faults::InputError, with what the engine has printed.
+// Errors: input::InputError, with what the engine has printed.
 void save_from_engine(const std::string& engine, const std::string& name, const std::string& file);
 
 }  // namespace images

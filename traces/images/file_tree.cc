@@ -45,7 +45,7 @@ FileTree::FileTree(std::string contents, const Limits& limits)
 
 void FileTree::refuse(const std::string& path, const std::string& expected) const {
   constexpr std::size_t kShown_bytes = 120;
-  throw faults::InputError(where_ + ": " + path.substr(0, kShown_bytes) + ": expected " + expected);
+  throw input::InputError(where_ + ": " + path.substr(0, kShown_bytes) + ": expected " + expected);
 }
 
 void FileTree::apply(TarReader& layer, const std::string& where) {

@@ -7,7 +7,7 @@
 // outside of it.
 //
 // Limits: devices, named pipes and extended attributes are left out.
-// Errors everywhere: faults::InputError; std::filesystem::filesystem_error.
+// Errors everywhere: input::InputError; std::filesystem::filesystem_error.
 #pragma once
 
 #include <map>

@@ -7,7 +7,7 @@ namespace {
 
 // Engines write null for what is not set.
 template <class Member>
-void take_member(const faults::Json& object, const char* name, Member& into) {
+void take_member(const input::Json& object, const char* name, Member& into) {
   if (object.contains(name) && !object.at(name).is_null()) {
     object.at(name).get_to(into);
   }
@@ -15,8 +15,8 @@ void take_member(const faults::Json& object, const char* name, Member& into) {
 
 }  // namespace
 
-Defaults defaults_in(const faults::Json& configuration) {
-  const faults::Json given = configuration.value("config", faults::Json());
+Defaults defaults_in(const input::Json& configuration) {
+  const input::Json given = configuration.value("config", input::Json());
   Defaults defaults;
   take_member(given, "Entrypoint", defaults.entrypoint);
   take_member(given, "Cmd", defaults.command);
@@ -24,13 +24,13 @@ Defaults defaults_in(const faults::Json& configuration) {
   take_member(given, "WorkingDir", defaults.working_folder);
   take_member(given, "User", defaults.user);
   take_member(given, "StopSignal", defaults.stop_signal);
-  std::map<std::string, faults::Json> volumes;
+  std::map<std::string, input::Json> volumes;
   take_member(given, "Volumes", volumes);
   for (const auto& [path, nothing] : volumes) {
     defaults.volumes.push_back(path);
   }
-  const faults::Json health =
-      given.contains("Healthcheck") ? given.at("Healthcheck") : faults::Json();
+  const input::Json health =
+      given.contains("Healthcheck") ? given.at("Healthcheck") : input::Json();
   take_member(health, "Test", defaults.health.test);
   for (const auto& [name, time] : {std::pair("Interval", &defaults.health.interval),
                                    {"StartInterval", &defaults.health.start_interval},

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 #include "traces/images/file_tree.h"
 
 namespace images {
@@ -31,8 +31,8 @@ struct Defaults {
   Health health;
 };
 
-// `configuration`: the whole document. Errors: faults::Json::exception.
-Defaults defaults_in(const faults::Json& configuration);
+// `configuration`: the whole document. Errors: input::Json::exception.
+Defaults defaults_in(const input::Json& configuration);
 
 struct Image {
   // For guests::Program::attributes_of. Null: the file is not of this image.

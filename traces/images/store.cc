@@ -28,7 +28,7 @@ std::string key_of_archive(const std::string& path) {
 
 [[noreturn]] void refuse_platform(const std::string& source, const std::string& name,
                                   const std::string& platform) {
-  throw faults::InputError(
+  throw input::InputError(
       fmt::format("{}: {} is for {}; expected {}. Pull or build it with --platform {}", source,
                   name, platform, kOwnPlatform, kOwnPlatform));
 }
@@ -62,9 +62,9 @@ void Store::list_places() {
 void Store::list_bundle(const std::string& path, const std::string& place) {
   const bool is_archive = !std::filesystem::is_directory(path);
   const std::string key = key_of_archive(path);
-  faults::Json rows = is_archive ? cache().noted(key) : faults::Json();
+  input::Json rows = is_archive ? cache().noted(key) : input::Json();
   if (!rows.is_array()) {
-    rows = faults::Json::array();
+    rows = input::Json::array();
     const Bundle bundle(path);
     for (const ListedImage& image : bundle.images()) {
       if (!image.platform.empty()) {
@@ -76,7 +76,7 @@ void Store::list_bundle(const std::string& path, const std::string& place) {
       cache().note(key, rows);
     }
   }
-  for (const faults::Json& row : rows) {
+  for (const input::Json& row : rows) {
     entries_.push_back({.place = place,
                         .bundle = path,
                         .names = row.at("names"),
@@ -89,7 +89,7 @@ std::shared_ptr<const Image> Store::unpack(Bundle& bundle, const std::string& di
                                            const std::string& name) {
   const auto listed = std::ranges::find(bundle.images(), digest, digest_of);
   if (listed == bundle.images().end()) {
-    throw faults::InputError(bundle.path() + ": it has changed while it was read");
+    throw input::InputError(bundle.path() + ": it has changed while it was read");
   }
   if (options_.before_unpacking) {
     options_.before_unpacking(name);
@@ -115,7 +115,7 @@ std::optional<FoundImage> Store::find_in_bundles(const std::string& name) {
   for (const Entry& other : named) {
     if (other.place == found->place && other.platform == kOwnPlatform &&
         other.digest != found->digest) {
-      throw faults::InputError(
+      throw input::InputError(
           fmt::format("{} and {} have different images with the name {}; expected only one",
                       found->bundle, other.bundle, name));
     }
@@ -135,7 +135,7 @@ std::optional<FoundImage> Store::find_in_engines(const std::string& name) {
     if (!id) {
       continue;
     }
-    const faults::Json digest = cache().noted("engine " + *id);
+    const input::Json digest = cache().noted("engine " + *id);
     std::shared_ptr<const Image> image = digest.is_string() ? cache().find(digest) : nullptr;
     if (!image) {
       const WorkFolder work(cache().folder());

@@ -1,5 +1,5 @@
 // Finds images by their names, first in archives and then in engines, and unpacks each once.
-// Errors everywhere: faults::InputError.
+// Errors everywhere: input::InputError.
 #pragma once
 
 #include <functional>

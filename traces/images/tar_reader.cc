@@ -7,7 +7,7 @@
 #include <cstring>
 #include <fstream>
 
-#include "faults/input.h"
+#include "system/input/input.h"
 
 namespace images {
 namespace {
@@ -41,7 +41,7 @@ void support_compression(archive* reader) {
 ByteSource bytes_of_file(const std::string& path) {
   const auto file = std::make_shared<std::ifstream>(path, std::ios::binary);
   if (!*file) {
-    throw faults::InputError(path + ": " + std::strerror(errno));
+    throw input::InputError(path + ": " + std::strerror(errno));
   }
   return [file](std::span<char> into) {
     return static_cast<std::size_t>(file->read(into.data(), std::ssize(into)).gcount());
@@ -107,8 +107,8 @@ void TarReader::fail() const {
     std::rethrow_exception(error_of_source_);
   }
   const std::string why = text_or_empty(archive_error_string(archive_));
-  throw faults::InputError(where_ + ": expected a whole tar archive, plain or with gzip or zstd" +
-                           (why.empty() ? "" : ": " + why));
+  throw input::InputError(where_ + ": expected a whole tar archive, plain or with gzip or zstd" +
+                          (why.empty() ? "" : ": " + why));
 }
 
 // A name that is not ASCII gives a warning, since the program has no locale. It keeps its bytes.

@@ -1,5 +1,5 @@
 // Reads tar archives and compressed streams with libarchive. It knows gzip and zstd.
-// Errors everywhere: faults::InputError, which begins with `where`.
+// Errors everywhere: input::InputError, which begins with `where`.
 #pragma once
 
 #include <cstdint>

@@ -44,8 +44,8 @@ std::shared_ptr<const commands::Bundled> bundled_lottery(const std::string& call
   };
   lottery->about_proofs = kAboutProofs;
   lottery->add_prove_options = std::bind_front(&ProveOptions::add_to, bounds);
-  lottery->replay_path = [](const std::string& file, const CLI::App& replay) {
-    return is_path_file(file) ? std::optional(replay_path(file, replay)) : std::nullopt;
+  lottery->replay_path = [](const std::string& file, const std::vector<std::string>& given) {
+    return is_path_file(file) ? std::optional(replay_path(file, given)) : std::nullopt;
   };
   lottery->add_simulation_commands = add_simulation_commands;
   lottery->add_operator_commands = add_operator_commands;

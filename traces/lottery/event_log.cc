@@ -5,7 +5,7 @@
 
 #include "faults/plan.h"
 #include "system/rpc/parse.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/terminal/colour.h"
 #include "traces/text.h"
 #include "traces/trace.h"
@@ -14,7 +14,7 @@ namespace cli {
 namespace {
 
 using faults::Json;
-using story::dumped;
+using traces::dumped;
 
 constexpr std::size_t kFieldShown = 160;  // bytes; the text output cuts longer fields
 
@@ -22,12 +22,12 @@ constexpr std::size_t kFieldShown = 160;  // bytes; the text output cuts longer 
 std::string shown(const Json& value) {
   constexpr std::string_view kWord =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.:/";
-  std::string text = dumped(value);
+  std::string text = traces::dumped(value);
   if (value.is_string()) {
     const auto& word = value.get_ref<const std::string&>();
     text = !word.empty() && word.find_first_not_of(kWord) == word.npos ? word : text;
   }
-  return story::shortened(text, kFieldShown);
+  return traces::shortened(text, kFieldShown);
 }
 
 bool is_part_of_word(char c) {
@@ -56,7 +56,7 @@ bool names_word(std::string_view bytes, std::string_view word) {
 
 }  // namespace
 
-void print_line(const Json& json) { traces::say("{}\n", dumped(json)); }
+void print_line(const Json& json) { traces::say("{}\n", traces::dumped(json)); }
 
 void EventLog::line(simnet::Time at, const std::string& host, const std::string& name,
                     const Json& fields, const char* colour) const {

@@ -2,6 +2,7 @@
 
 #include "properties/oracle.h"
 #include "properties/universe/probes.h"
+#include "traces/json_text.h"
 #include "traces/lottery/story_of.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/lottery/universes.h"
@@ -9,7 +10,6 @@
 #include "traces/lottery/witness/narration.h"
 #include "traces/lottery/witness/simplifier.h"
 #include "traces/runs/seed_job.h"
-#include "traces/story/json.h"
 #include "traces/version.h"
 
 namespace cli {
@@ -78,7 +78,7 @@ class Lottery final : public runs::System {
       const bool has_scenes = each.scenario.is_mixed || each.scenario.scene;
       about.scenarios.push_back(
           {.name = each.scenario_name,
-           .content = story::dumped(to_json(each.scenario)),
+           .content = traces::dumped(to_json(each.scenario)),
            .default_search = has_scenes ? fuzz::SearchMode::aimed : fuzz::SearchMode::guided});
     }
     universes_ = std::make_shared<Universes>(std::move(scenarios));

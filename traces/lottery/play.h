@@ -5,19 +5,13 @@
 #include <functional>
 #include <vector>
 
+#include "properties/universe/recipe.h"
 #include "properties/universe/universe.h"
 #include "traces/search/aimed/targets.h"
 
 namespace cli {
 
-// What determines a run.
-struct Recipe {
-  properties::Scenario scenario;
-  std::uint64_t seed = 1;
-  faults::Plan plan;
-  properties::Workload workload;
-  std::vector<simnet::Tape::Entry> tape = {};
-};
+using properties::Recipe;
 
 struct Playing {
   // What the line of progress begins with; null: there is none.

@@ -6,6 +6,7 @@
 
 #include "properties/universe/mix/mix.h"
 #include "system/lottery/protocol/messages.h"
+#include "traces/commands/prove/plan.h"
 #include "traces/commands/words.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/prove/orders.h"
@@ -133,13 +134,12 @@ std::vector<Bounds> ProveOptions::chosen_bounds() const {
   return all;
 }
 
-commands::ProofPlan ProveOptions::plan(const runs::System& system,
-                                       const search::Proving& how) const {
+search::ProofPlan ProveOptions::plan(const runs::System& system, const search::Proving& how) const {
   const bool has_faults = how.faults > 0 && how.only != "orders";
   if (!has_faults && command_->count("--seed") != 0) {
     throw faults::InputError("--seed: it is about faults, and these options try none");
   }
-  commands::ProofPlan plan;
+  search::ProofPlan plan;
   if (has_faults) {
     plan.fault_spaces = how.only == "calls" ? scenes(system, how) : universes(how);
   }

@@ -22,7 +22,7 @@ class ProveOptions {
   // Ownership: this object outlives the parse, and `command` outlives plan().
   void add_to(CLI::App& command);
   // For commands::Chosen.
-  commands::ProofPlan plan(const runs::System& system, const search::Proving& how) const;
+  search::ProofPlan plan(const runs::System& system, const search::Proving& how) const;
 
  private:
   std::vector<std::function<search::Proof()>> interleavings(const runs::System& system,

@@ -100,7 +100,7 @@ RunOptions read_runs(const std::string& called_as, const LotteryOptions& own,
   return runs;
 }
 
-std::vector<std::string> missed_probes(const properties::ProbeQuota& quota, const commands::Swept& swept) {
+std::vector<std::string> missed_probes(const properties::ProbeQuota& quota, const search::Swept& swept) {
   properties::ProbeCounts hits = properties::no_probes();
   properties::add(hits, swept.hits);
   std::vector<std::string> sentences;

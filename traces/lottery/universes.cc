@@ -153,7 +153,7 @@ traces::BlindSpots blind_spots_of_plan(const faults::Plan& plan, const propertie
   if (!report.whole) {
     return {};
   }
-  traces::BlindSpots spots = blind_spots_of(plan, report.outcomes, commands::Faults::given);
+  traces::BlindSpots spots = blind_spots_of(plan, report.outcomes, search::Faults::given);
   std::erase_if(spots, [](const traces::BlindSpot& it) {
     return it.kind == traces::BlindSpot::Kind::fault_never_struck;
   });

@@ -1,9 +1,9 @@
 // An answer is the text of a fuzz::Result, a line break, and a JSON object with the rest.
 #include "traces/runs/replay_job.h"
 
+#include "traces/json_text.h"
 #include "traces/runs/seed_job.h"
 #include "traces/runs/system.h"
-#include "traces/story/json.h"
 #include "traces/writer.h"
 
 namespace runs {
@@ -12,7 +12,7 @@ namespace {
 using faults::Json;
 
 std::string answer_with(const fuzz::Result& result, const Json& rest = Json::object()) {
-  return to_text(result) + "\n" + story::dumped(rest);
+  return to_text(result) + "\n" + traces::dumped(rest);
 }
 
 std::string answer_of_watched_run(const System& system, const Replay& replay) {

@@ -4,9 +4,9 @@
 #include <tuple>
 
 #include "traces/commands/words.h"
+#include "traces/json_text.h"
 #include "traces/runs/processes/workers.h"
 #include "traces/story/call_rows.h"
-#include "traces/story/json.h"
 #include "traces/story/words.h"
 #include "traces/terminal/difference.h"
 #include "traces/terminal/interrupt.h"
@@ -69,7 +69,7 @@ std::string packed(Detail detail, Retold& retold) {
     }
   };
   std::apply([&](auto&... lists) { (add(lists), ...); }, lists_of(retold.story, calls));
-  return story::dumped(json);
+  return traces::dumped(json);
 }
 
 Rerun unpacked(const runs::System& system, const faults::Json& json) {
@@ -181,7 +181,7 @@ std::string first_difference(const story::Story& a, const char* name_of_a, const
     }
     const story::Line line = story::Words(story).line({story::Step::Of::event, index});
     return fmt::format("{:.6f} s  {} {}", traces::seconds(line.at_us), line.who,
-                       story::shortened(line.what, kShown_bytes));
+                       traces::shortened(line.what, kShown_bytes));
   };
   std::string of_a = words_in(a);
   std::string of_b = words_in(b);
@@ -191,7 +191,7 @@ std::string first_difference(const story::Story& a, const char* name_of_a, const
     const std::size_t name_end = fields.rfind("\":", static_cast<std::size_t>(same_bytes));
     const std::size_t from = name_end == std::string::npos ? 0 : fields.rfind('"', name_end - 1);
     const auto member = [&](const std::string& all) {
-      return ", " + story::shortened(all.substr(std::min(from, all.size())), kShown_bytes);
+      return ", " + traces::shortened(all.substr(std::min(from, all.size())), kShown_bytes);
     };
     of_a += member(fields);
     of_b += member(in_b->fields);

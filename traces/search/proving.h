@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,6 +33,12 @@ struct Proof {
   traces::BlindSpots blind_spots = {};
 };
 
+// The searches that `prove` makes for its options.
+struct ProofPlan {
+  std::vector<std::function<Proof()>> interleavings = {};  // they come first
+  std::vector<runs::FaultSpace> fault_spaces = {};
+};
+
 // One of `count` parts of some work.
 struct Shard {
   std::uint64_t index = 0;
@@ -50,6 +57,10 @@ struct OrderBounds {
   bool has_faults = false;
 };
 
+// `done` and `total` may have any unit, but the same one.
+using Progress =
+    std::function<void(std::uint64_t done, std::uint64_t total, const std::string& detail)>;
+
 // The options of `prove`.
 struct Proving {
   std::string only = {};  // "orders", "faults" or "calls"; empty: the first two
@@ -58,8 +69,9 @@ struct Proving {
   std::int64_t deadline_us = INT64_MAX;  // of terminal::monotonic_us()
   std::uint64_t memory_bytes = 0;
   std::string findings;
-  bool is_quiet = false;  // no progress
-  unsigned faults = 1;    // in one run
+  // Each long step of a search asks for a display of its own, and drops it at its end.
+  std::function<Progress()> begin_progress = [] { return [](auto&&...) {}; };
+  unsigned faults = 1;  // in one run
   std::uint64_t seed = 1;
   std::int64_t lasts_ms = 0;  // of a delay, a partition or an outage
   std::int64_t from_ms = 0;   // faults begin in this time

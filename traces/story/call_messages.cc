@@ -4,8 +4,8 @@
 #include <map>
 
 #include "traces/calls/words.h"
+#include "traces/json_text.h"
 #include "traces/plain_text.h"
-#include "traces/story/json.h"
 
 namespace story {
 namespace {
@@ -17,7 +17,7 @@ bool is_printable(char c) { return c >= ' ' && c <= '~'; }
 // One line of valid UTF-8, of at most `most` bytes and then "...".
 std::string line_of_words(std::string words, std::size_t most) {
   std::ranges::replace_if(words, [](unsigned char c) { return c < ' '; }, ' ');
-  return shortened(traces::plain_text(words), most);
+  return traces::shortened(traces::plain_text(words), most);
 }
 
 // Of the calls whose request or answer begins in one message.

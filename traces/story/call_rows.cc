@@ -4,9 +4,9 @@
 
 #include "traces/calls/sql_effects.h"
 #include "traces/calls/words.h"
+#include "traces/json_text.h"
 #include "traces/percent.h"
 #include "traces/plain_text.h"
-#include "traces/story/json.h"
 
 namespace story {
 namespace {
@@ -92,7 +92,7 @@ class RowMaker {
     line.erase(repeated.begin(), repeated.end());
     line.erase(line.find_last_not_of(' ') + 1);
     line.erase(0, line.find_first_not_of(' '));
-    return shortened(line, most);
+    return traces::shortened(line, most);
   }
 
   void add(std::vector<NamedValue>& values, const std::string& name,
@@ -114,7 +114,7 @@ class RowMaker {
                              &member);
         }
       } else if (!json->is_null()) {
-        add(values, name, json->is_string() ? json->get<std::string>() : dumped(*json));
+        add(values, name, json->is_string() ? json->get<std::string>() : traces::dumped(*json));
       }
     }
   }
@@ -201,12 +201,6 @@ std::vector<CallRow> call_rows(const Story& story) {
     }
   }
   return rows;
-}
-
-std::string service_of(const std::string& host) {
-  const std::size_t last = host.find_last_not_of("0123456789");
-  const bool has_number = last != std::string::npos && last > 0 && last + 1 < host.size();
-  return has_number && host[last] == '-' ? host.substr(0, last) : host;
 }
 
 }  // namespace story

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "traces/blind_spot.h"
 #include "traces/calls/call.h"
 #include "traces/story/story.h"
 
@@ -67,8 +68,5 @@ struct CallRow {
 
 // One for each of Story::calls, in their order.
 std::vector<CallRow> call_rows(const Story& story);
-
-// "shop" for the replica "shop-2".
-std::string service_of(const std::string& host);
 
 }  // namespace story

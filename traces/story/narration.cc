@@ -1,6 +1,7 @@
 #include "traces/story/narration.h"
 
-#include "traces/story/json.h"
+#include "faults/input.h"
+#include "traces/json_text.h"
 #include "traces/story/story.h"
 
 namespace story {
@@ -21,7 +22,7 @@ std::string words_of(const Story& story, const Event& event) {
     return member_of(event, "text");
   }
   const std::string own = text_of_hook(story.narration.describe, event);
-  return own.empty() ? event.name + " " + shortened(event.fields, kFieldsBytes) : own;
+  return own.empty() ? event.name + " " + traces::shortened(event.fields, kFieldsBytes) : own;
 }
 
 std::string headline_of(const Story& story, std::string_view property) {
@@ -54,7 +55,8 @@ std::string member_of(const Event& event, const std::string& name) {
   if (!fields.contains(name)) {
     return {};
   }
-  return fields.at(name).is_string() ? fields.at(name).get<std::string>() : dumped(fields.at(name));
+  return fields.at(name).is_string() ? fields.at(name).get<std::string>()
+                                     : traces::dumped(fields.at(name));
 }
 
 }  // namespace story

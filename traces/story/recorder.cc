@@ -5,7 +5,7 @@
 
 #include "faults/plan.h"
 #include "traces/story/in_order.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/story/slice.h"
 #include "traces/story/struck_calls.h"
 #include "traces/trace.h"
@@ -45,7 +45,7 @@ Span span_of(const faults::Fault& fault, const std::vector<Host>& hosts) {
   faults::Json detail = faults::to_json(fault);
   detail.erase("at_ms");
   Span span{fault.at_ms * 1000, (fault.at_ms + fault.for_ms) * 1000, "fault",
-            std::string(faults::to_string(fault.kind)), {}, dumped(detail)};
+            std::string(faults::to_string(fault.kind)), {}, traces::dumped(detail)};
   for (HostIndex i = 0; i < hosts.size(); ++i) {
     const auto has = [&](const auto& list) { return std::ranges::count(list, hosts[i].name) > 0; };
     if (has(fault.hosts) || has(fault.peers) || has(fault.bridges) ||

@@ -1,7 +1,7 @@
 #include "traces/story/words.h"
 
 #include "faults/input.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 
 namespace story {
 namespace {
@@ -55,7 +55,7 @@ Line Words::told(Time_us at_us, Json step, const std::vector<HostIndex>& hosts) 
   for (const HostIndex host : hosts) {
     step["hosts"].push_back(story_.hosts[host].name);
   }
-  const Json words = Json::parse(script_.call<std::string>("tell", dumped(step)));
+  const Json words = Json::parse(script_.call<std::string>("tell", traces::dumped(step)));
   return {at_us, words.at("who"), words.at("what"), words.at("more")};
 }
 

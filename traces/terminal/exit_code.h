@@ -58,7 +58,3 @@ int worst_exit_code(std::ranges::input_range auto&& kinds) {
 }
 
 }  // namespace terminal
-
-namespace commands {
-using enum input::ExitCode;
-}

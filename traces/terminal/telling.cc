@@ -1,6 +1,6 @@
 #include "traces/terminal/telling.h"
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -35,7 +35,7 @@ std::size_t Telling::begin_step(const story::Line& line, bool marked) {
 
 void Telling::step(const story::Line& line, bool marked) {
   const std::size_t used = begin_step(line, marked);
-  const std::string what = story::shortened(harmless(line.what), kStep_bytes) +
+  const std::string what = traces::shortened(harmless(line.what), kStep_bytes) +
                            (line.more.empty() ? "" : ", " + harmless(line.more));
   text_ += wrapped(what, width_, kIndent, used) + "\n";
 }

@@ -1,7 +1,7 @@
 #include "traces/trial/findings.h"
 
 #include "traces/commands/explanation.h"
-#include "traces/commands/shrink.h"
+#include "traces/shrink/driver/make_small.h"
 #include "traces/shrink/driver/experiments.h"
 #include "traces/trial/setup_of.h"
 #include "traces/view/page.h"

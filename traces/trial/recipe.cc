@@ -1,7 +1,5 @@
 #include "traces/trial/recipe.h"
 
-#include "traces/trial/engine/scenario.h"
-#include "traces/trial/setup_of.h"
 
 namespace trial {
 namespace {
@@ -9,10 +7,6 @@ namespace {
 constexpr std::int64_t kWorkloadVersion = 1;
 
 }  // namespace
-
-Json scenario_of(const Trial& trial, const simnet::World& world) {
-  return scenario_of(setup_of(trial), world);
-}
 
 std::chrono::seconds lasts(const Json& scenario) {
   return std::chrono::seconds(scenario.at("duration_s").get<std::int64_t>());
@@ -49,10 +43,6 @@ std::vector<Step> steps_from(const Json& workload, const std::string& where) {
     step.finish();
   }
   return steps;
-}
-
-traces::ScenarioReader scenario_reader(const Trial& trial) {
-  return scenario_reader(setup_of(trial));
 }
 
 }  // namespace trial

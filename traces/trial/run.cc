@@ -6,7 +6,7 @@
 
 #include "traces/fuzz/quota_names.h"
 #include "traces/plain_text.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace trial {
@@ -44,7 +44,7 @@ void Run::tell_printed(const simnet::Host& host, std::string_view line) {
 
 void Run::happened(const simnet::Host& host, std::string name, const faults::Json& fields) {
   const faults::Json object = fields.is_object() ? fields : faults::Json::object();
-  world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(name + story::dumped(object)));
+  world_.note(host.id(), simnet::EventKind::emit, simnet::hash_bytes(name + traces::dumped(object)));
   if (observer_) {
     observer_({world_.now(), host.id(), std::move(name), object});
   }

@@ -4,6 +4,7 @@
 #include "traces/trial/branch_steps.h"
 #include "traces/trial/compiled_system.h"
 #include "traces/trial/engine/playing.h"
+#include "traces/trial/engine/scenario.h"
 #include "traces/trial/sweep.h"
 
 namespace trial {
@@ -32,13 +33,21 @@ std::unique_ptr<SetupSystem> system_of(const Trial& trial, const std::string& ca
   return std::make_unique<CompiledSystem>(trial, setup_of(trial), called_as);
 }
 
+Json scenario_of(const Trial& trial, const simnet::World& world) {
+  return scenario_of(setup_of(trial), world);
+}
+
+traces::ScenarioReader scenario_reader(const Trial& trial) {
+  return scenario_reader(setup_of(trial));
+}
+
 Played play(const Trial& trial, const Play& how) { return play(setup_of(trial), how); }
 
 traces::Trace recipe_of(const Trial& trial, const Play& how) {
   return recipe_of(setup_of(trial), how);
 }
 
-Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnRun& on_run) {
+Swept sweep(const Trial& trial, const SweepOptions& options, const search::OnRun& on_run) {
   return search::sweep(*system_of(trial, ""), options, on_run);
 }
 

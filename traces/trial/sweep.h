@@ -7,12 +7,12 @@
 
 namespace trial {
 
-using commands::Finding;
-using commands::kTracesMax;
-using commands::SweepOptions;
-using commands::Swept;
+using search::Finding;
+using search::kTracesMax;
+using search::SweepOptions;
+using search::Swept;
 
 // Errors: std::runtime_error if the system cannot start a process.
-Swept sweep(const Trial& trial, const SweepOptions& options, const commands::OnRun& on_run = {});
+Swept sweep(const Trial& trial, const SweepOptions& options, const search::OnRun& on_run = {});
 
 }  // namespace trial

@@ -6,7 +6,7 @@
 #include "faults/fault.h"
 #include "faults/input.h"
 #include "traces/story/gist.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 #include "traces/view/page.h"
 #include "traces/view/timeline_data.h"
@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kInShort = 12;  // steps in the list "In short"
 
 using faults::Json;
-using story::shortened;
+using traces::shortened;
 using story::Story;
 using traces::json_list;
 
@@ -31,7 +31,7 @@ constexpr std::size_t kNames = 12;  // how many hosts of a fault are named
 std::string with_short_lists(const std::string& detail) {
   Json json = Json::parse(detail, nullptr, false);
   if (!json.is_object()) {
-    return shortened(detail, kDetail_bytes);
+    return traces::shortened(detail, kDetail_bytes);
   }
   for (auto& [name, value] : json.items()) {
     if (value.is_array() && value.size() > kNames + 1) {
@@ -40,7 +40,7 @@ std::string with_short_lists(const std::string& detail) {
       value.push_back(more);
     }
   }
-  return story::dumped(json);
+  return traces::dumped(json);
 }
 
 class Texts {
@@ -87,8 +87,8 @@ Json events_of(const Story& story, Texts& texts) {
     at.push_back(event.at_us - std::exchange(before, event.at_us));
     host.push_back(event.host);
     name.push_back(texts(event.name));
-    fields.push_back(texts(shortened(event.fields, kFields_bytes)));
-    words.push_back(texts(shortened(words_of(story, event), kFields_bytes)));
+    fields.push_back(texts(traces::shortened(event.fields, kFields_bytes)));
+    words.push_back(texts(traces::shortened(words_of(story, event), kFields_bytes)));
   }
   return {{"at", std::move(at)},
           {"host", std::move(host)},
@@ -113,8 +113,8 @@ Json messages_of(const Story& story, Texts& texts) {
     columns["fate"].push_back(static_cast<int>(message.fate));
     columns["resent"].push_back(message.resent);
     columns["kind"].push_back(texts(message.kind));
-    columns["label"].push_back(texts(shortened(message.label, kDetail_bytes)));
-    columns["detail"].push_back(texts(shortened(message.detail, kDetail_bytes)));
+    columns["label"].push_back(texts(traces::shortened(message.label, kDetail_bytes)));
+    columns["detail"].push_back(texts(traces::shortened(message.detail, kDetail_bytes)));
     columns["answers"].push_back(message.answers == story::kNobody
                                      ? std::int64_t{-1}
                                      : static_cast<std::int64_t>(message.answers));
@@ -209,7 +209,7 @@ std::string page_data(const Story& story) {
   data["curves"] = {{"slice_s", story.slice_s}, {"list", json_list(story.curves, curve)}};
   data["futures"] = json_list(story.futures, future);
   data["texts"] = texts.take();
-  return story::dumped(data);
+  return traces::dumped(data);
 }
 
 }  // namespace view

@@ -11,6 +11,7 @@
 
 #include "faults/input.h"
 #include "system/crypto/sha256.h"
+#include "system/input/format.h"
 
 namespace image_maker {
 

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "system/input/format.h"
 #include "tests/traces/explain/paper_run.h"
 #include "traces/explain/row_comparison.h"
 #include "traces/explain/stale_reads.h"

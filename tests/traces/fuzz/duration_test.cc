@@ -8,17 +8,17 @@ namespace fuzz_test {
 namespace {
 
 std::string refused(const std::string& text) {
-  return refusal([&] { fuzz::parse_duration(text, "--time"); });
+  return refusal([&] { input::parse_duration(text, "--time"); });
 }
 
 TEST(Duration, Units) {
-  EXPECT_EQ(fuzz::parse_duration("10m", "--time"), 600'000'000);
-  EXPECT_EQ(fuzz::parse_duration("90s", "--time"), 90'000'000);
-  EXPECT_EQ(fuzz::parse_duration("1h30m", "--time"), 5'400'000'000);
-  EXPECT_EQ(fuzz::parse_duration("1h2m3s4ms", "--time"), 3'723'004'000);
-  EXPECT_EQ(fuzz::parse_duration("1500ms", "--time"), 1'500'000);
-  EXPECT_EQ(fuzz::parse_duration("0h1s", "--time"), 1'000'000);
-  EXPECT_EQ(fuzz::parse_duration("8760h", "--time"), 365LL * 24 * 3'600'000'000);
+  EXPECT_EQ(input::parse_duration("10m", "--time"), 600'000'000);
+  EXPECT_EQ(input::parse_duration("90s", "--time"), 90'000'000);
+  EXPECT_EQ(input::parse_duration("1h30m", "--time"), 5'400'000'000);
+  EXPECT_EQ(input::parse_duration("1h2m3s4ms", "--time"), 3'723'004'000);
+  EXPECT_EQ(input::parse_duration("1500ms", "--time"), 1'500'000);
+  EXPECT_EQ(input::parse_duration("0h1s", "--time"), 1'000'000);
+  EXPECT_EQ(input::parse_duration("8760h", "--time"), 365LL * 24 * 3'600'000'000);
 }
 
 TEST(Duration, AnythingElseIsRefusedWithAnExactReason) {

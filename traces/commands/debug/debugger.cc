@@ -6,6 +6,7 @@
 #include "faults/nearest.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/fault_words.h"
+#include "traces/terminal/difference.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 

@@ -4,7 +4,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 
 namespace commands::debug {
 namespace {
@@ -108,7 +108,7 @@ class GuestCommand {
 };
 
 std::string text_of_result(const CommandResult& result) {
-  return story::dumped(faults::Json::array(
+  return traces::dumped(faults::Json::array(
       {result.output, result.code ? faults::Json(*result.code) : faults::Json(), result.error}));
 }
 

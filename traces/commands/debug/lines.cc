@@ -6,8 +6,8 @@
 #include "system/input/options.h"
 #include "traces/commands/explanation.h"
 #include "traces/explain/call_words.h"
+#include "traces/json_text.h"
 #include "traces/story/in_order.h"
-#include "traces/story/json.h"
 #include "traces/story/steps.h"
 #include "traces/text.h"
 
@@ -118,8 +118,9 @@ std::string Lines::text_of(std::size_t line, bool is_marked) {
   const std::string number = event == nullptr ? "" : fmt::format("#{}", last_event(line));
   const std::string text = fmt::format(
       "{} {:11.6f} s {:>7}  {:10} {}{}{}{}", is_marked ? '>' : ' ', traces::seconds(words.at_us),
-      number, words.who, story::shortened(words.what, kWords_bytes), words.more.empty() ? "" : ", ",
-      words.more, event == nullptr || event->name == "trial.told" ? "" : "  [" + event->name + "]");
+      number, words.who, traces::shortened(words.what, kWords_bytes),
+      words.more.empty() ? "" : ", ", words.more,
+      event == nullptr || event->name == "trial.told" ? "" : "  [" + event->name + "]");
   return input::harmless(text) + "\n";
 }
 

@@ -75,7 +75,7 @@ std::string Session::ask_branch(const faults::Json& question) {
 std::string Session::machine_of(const std::string& name) const {
   const std::vector<story::Host>& hosts = run_.story.hosts;
   const auto replica = std::ranges::find(
-      hosts, name, [](const story::Host& host) { return story::service_of(host.name); });
+      hosts, name, [](const story::Host& host) { return traces::service_of(host.name); });
   const bool is_machine = std::ranges::count(hosts, name, &story::Host::name) != 0;
   return is_machine || replica == hosts.end() ? checked_host(name) : replica->name;
 }

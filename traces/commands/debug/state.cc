@@ -7,7 +7,7 @@
 #include "system/input/options.h"
 #include "traces/commands/debug/guest_command.h"
 #include "traces/commands/disks.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace commands::debug {
@@ -103,7 +103,7 @@ std::string answer(const traces::LiveRun& run, const faults::Json& question) {
   if (what == "databases") {
     std::vector<std::string> files = files_of(host);
     std::erase_if(files, [&](const auto& file) { return !is_database(*host.used_disk(), file); });
-    return story::dumped(files);
+    return traces::dumped(files);
   }
   try {
     if (host.used_disk() != nullptr) {

@@ -10,7 +10,7 @@
 
 #include "traces/commands/debug/debugger.h"
 #include "traces/commands/temporary_folder.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/story/recorder.h"
 #include "traces/terminal/this_program.h"
 #include "traces/text.h"
@@ -107,7 +107,7 @@ void Debugger::messages(const std::string& host) {
          wanted == story.hosts[it.to].name)) {
       const story::Line line = run.lines().words().line({story::Step::Of::message, i});
       text += input::harmless(fmt::format("  {:11.6f} s  {}  {}, {}", traces::seconds(line.at_us),
-                                          line.who, story::shortened(line.what, 200), line.more)) +
+                                          line.who, traces::shortened(line.what, 200), line.more)) +
               "\n";
     }
   }

@@ -1,7 +1,9 @@
 #include "traces/commands/prove/counterexample.h"
 
 #include "traces/commands/explain.h"
+#include "traces/commands/words.h"
 #include "traces/shrink/driver/experiments.h"
+#include "traces/terminal/exit_code.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 

@@ -1,5 +1,6 @@
 #include "traces/commands/prove/plan.h"
 
+#include "system/input/format.h"
 #include "traces/commands/prove/counterexample.h"
 #include "traces/search/faults/call_census.h"
 #include "traces/search/orders/every_order.h"
@@ -54,7 +55,7 @@ std::vector<runs::FaultSpace> fault_spaces_of(const runs::System& system,
 
 }  // namespace
 
-ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how) {
+search::ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how) {
   const bool can_aim = system.about.aiming != nullptr;
   if (how.only == "orders" || (how.only == "calls" && !can_aim)) {
     throw faults::InputError(
@@ -64,8 +65,9 @@ ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how)
   return {.fault_spaces = fault_spaces_of(system, how)};
 }
 
-ProofPlan plan_of_requests_and_faults(const runs::System& system, const search::Proving& how) {
-  ProofPlan plan{.fault_spaces = fault_spaces_of(system, how)};
+search::ProofPlan plan_of_requests_and_faults(const runs::System& system,
+                                              const search::Proving& how) {
+  search::ProofPlan plan{.fault_spaces = fault_spaces_of(system, how)};
   if (!how.includes("orders")) {
     return plan;
   }

@@ -13,15 +13,11 @@ namespace commands {
 // The group in --help of the options that only the search of faults has.
 inline constexpr const char* kOfFaults = "Faults";
 
-struct ProofPlan {
-  std::vector<std::function<search::Proof()>> interleavings = {};  // they come first
-  std::vector<runs::FaultSpace> fault_spaces = {};
-};
-
 // Each single fault, or each aimed one. Ownership, also below: the arguments outlive the result.
-ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how);
+search::ProofPlan plan_of_faults(const runs::System& system, const search::Proving& how);
 
 // Also the interleavings of concurrent requests. REQUIRES: System::play() honours Replay::steering.
-ProofPlan plan_of_requests_and_faults(const runs::System& system, const search::Proving& how);
+search::ProofPlan plan_of_requests_and_faults(const runs::System& system,
+                                              const search::Proving& how);
 
 }  // namespace commands

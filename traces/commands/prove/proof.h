@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "faults/input.h"
+#include "traces/commands/words.h"
 #include "traces/conclusion.h"
 #include "traces/search/proving.h"
 #include "traces/terminal/exit_code.h"

@@ -5,12 +5,14 @@
 #include "traces/commands/own_files.h"
 #include "traces/commands/prove/counterexample.h"
 #include "traces/commands/prove/order_options.h"
+#include "traces/commands/prove/plan.h"
 #include "traces/commands/systems.h"
 #include "traces/fuzz/duration.h"
+#include "traces/json_text.h"
 #include "traces/search/faults/every_fault.h"
-#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/machine.h"
+#include "traces/terminal/progress.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -42,14 +44,17 @@ search::Proving proving_of(const ProveOptions& options) {
       options.jobs.empty() ? terminal::processors() : natural(options.jobs, "--jobs", 1, 1024);
   how.shard = options.shard.empty() ? search::Shard() : parse_shard(options.shard, "--shard");
   if (!options.time.empty()) {
-    how.deadline_us = terminal::monotonic_us() + fuzz::parse_duration(options.time, "--time");
+    how.deadline_us = terminal::monotonic_us() + input::parse_duration(options.time, "--time");
   }
   how.memory_bytes = natural(options.memory, "--memory", 1, 100'000'000) * 1'000'000;
   how.findings = options.findings;
-  how.is_quiet = options.json;
+  how.begin_progress = [is_quiet = options.json] {
+    return std::bind_front(&terminal::ProgressLine::show,
+                           std::make_shared<terminal::ProgressLine>(is_quiet));
+  };
   how.faults = static_cast<unsigned>(natural(options.faults, "--faults", 0, 2));
   how.seed = natural(options.seed, "--seed");
-  how.lasts_ms = fuzz::parse_duration(options.lasts, "--lasts") / 1000;
+  how.lasts_ms = input::parse_duration(options.lasts, "--lasts") / 1000;
   if (how.lasts_ms > faults::kDay_ms) {
     throw faults::InputError("--lasts: expected at most 24h, got \"" + options.lasts + "\"");
   }
@@ -122,7 +127,8 @@ std::vector<std::function<search::Proof()>> searches_of(const Chosen& chosen,
   if (system.about.baseline.evidence.tests_nothing()) {
     return {proof_of_nothing};
   }
-  ProofPlan plan = chosen.plan_proofs(system, how);
+  search::ProofPlan plan =
+      chosen.plan_proofs ? chosen.plan_proofs(system, how) : plan_of_faults(system, how);
   for (const runs::FaultSpace& space : plan.fault_spaces) {
     if (const std::int64_t end_s = space.recipe.scenario.at("duration_s");
         how.from_ms >= end_s * 1000) {
@@ -171,7 +177,7 @@ int prove(const Chosen& chosen, const ProveOptions& options) {
       break;
     }
   }
-  traces::say("{}", options.json ? story::dumped(to_json(proofs)) + "\n" : conclusion_of(proofs));
+  traces::say("{}", options.json ? traces::dumped(to_json(proofs)) + "\n" : conclusion_of(proofs));
   if (!options.junit.empty()) {
     traces::save_text(junit_of(proofs, system.about.name), options.junit, true, "--junit");
   }

@@ -6,8 +6,8 @@
 #include "traces/commands/explanation.h"
 #include "traces/commands/words.h"
 #include "traces/explain/call_words.h"
+#include "traces/json_text.h"
 #include "traces/story/in_order.h"
-#include "traces/story/json.h"
 #include "traces/story/steps.h"
 #include "traces/terminal/colour.h"
 #include "traces/text.h"
@@ -127,7 +127,7 @@ class Listing {
                               {"answer", is_answered ? faults::Json(answer) : faults::Json()},
                               {"fate", fate},
                               {"for", has_request ? calls_[group].request : ""}};
-      lines_.push_back({.at_us = call.sent_us, .text = story::dumped(json) + "\n"});
+      lines_.push_back({.at_us = call.sent_us, .text = traces::dumped(json) + "\n"});
     } else if (call.is_http() && !shown_.calls && !shown_.filters_calls() &&
                shown_.follow.empty()) {
       add_line(call.sent_us, who,

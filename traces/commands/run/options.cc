@@ -22,11 +22,11 @@ void add_seed_options(CLI::App& command, RunOptions& options) {
 }
 
 // A number without a unit is seconds.
-void add_hang_after(CLI::App& command, SweepOptions& sweep) {
+void add_hang_after(CLI::App& command, search::SweepOptions& sweep) {
   const auto set = [&sweep](const std::string& text) {
     const bool has_unit = text.empty() || text.find_first_not_of("0123456789") != text.npos;
     try {
-      sweep.hang_after_us = fuzz::parse_duration(has_unit ? text : text + "s", "--hang-after");
+      sweep.hang_after_us = input::parse_duration(has_unit ? text : text + "s", "--hang-after");
     } catch (const faults::InputError& error) {
       throw CLI::ValidationError(error.what());
     }

@@ -15,7 +15,7 @@ struct RunOptions {
   Shown shown;
   std::string findings = "findings";  // for traces; empty: a sweep neither keeps nor explains any
   std::string budget = "auto";        // for making a failure smaller; "0": it stays as it is
-  SweepOptions sweep;
+  search::SweepOptions sweep;
   bool has_no_faults = false;
   bool repeats_all = false;
   bool stops_at_first = false;

@@ -5,9 +5,9 @@
 #include "traces/commands/run/run_sweep.h"
 #include "traces/commands/run/searches.h"
 #include "traces/commands/words.h"
+#include "traces/json_text.h"
 #include "traces/runs/processes/hang_limit.h"
 #include "traces/runs/rerun.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
@@ -48,10 +48,10 @@ int report_first_run(const runs::System& system, const RunOptions& options, int 
   const traces::Conclusion conclusion = traces::decide(terminal::exit_code(trace.verdict.outcome));
   const std::string file = keep_trace(system, trace, options.findings);
   if (options.shown.json) {
-    traces::say("{}\n", story::dumped({{"type", "finding"},
-                                       {"found_by", kFirstRun},
-                                       {"verdict", to_json(trace.verdict)},
-                                       {"trace", file}}));
+    traces::say("{}\n", traces::dumped({{"type", "finding"},
+                                        {"found_by", kFirstRun},
+                                        {"verdict", to_json(trace.verdict)},
+                                        {"trace", file}}));
   } else {
     traces::say("\nThat is the verdict of this seed alone. Found by {}: {}\n{}\n{}", kFirstRun,
                 input::harmless(verdict_text(trace.verdict)), note_line("Trace", file),
@@ -152,7 +152,7 @@ void check_run_options(const RunOptions& options) {
 
 // The run of --seed has no limit, so the default of a sweep does not apply to its explanation.
 void set_hang_limit(const RunOptions& options) {
-  const SweepOptions& sweep = options.sweep;
+  const search::SweepOptions& sweep = options.sweep;
   if (sweep.hang_after_us != 0) {
     runs::set_hang_limit({.us = sweep.hang_after_us, .is_given = true});
   } else if (!options.seeds.empty()) {

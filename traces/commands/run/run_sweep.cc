@@ -53,7 +53,7 @@ class SweepCommand {
   }
 
   int run() {
-    SweepOptions how = options_.sweep;
+    search::SweepOptions how = options_.sweep;
     how.first = range_.first;
     how.last = range_.last;
     how.repeat_percent = options_.repeats_all ? 100 : how.repeat_percent;
@@ -155,13 +155,13 @@ class SweepCommand {
   }
 
   // A fault that had no effect has struck all the same.
-  bool is_plan_idle(const Swept& swept) const {
+  bool is_plan_idle(const search::Swept& swept) const {
     return tested_.plan && !tested_.plan->faults.empty() && swept.seeds > 0 && swept.faults == 0 &&
            !has_kind(swept.blind_spots, traces::BlindSpot::Kind::fault_without_effect);
   }
 
-  int exit_code_of(const Swept& swept) const {
-    const auto kind_of = [](const Finding& it) { return it.cause.kind; };
+  int exit_code_of(const search::Swept& swept) const {
+    const auto kind_of = [](const search::Finding& it) { return it.cause.kind; };
     const int code = terminal::worst_exit_code(swept.findings | std::views::transform(kind_of));
     if (code != kHolds) {
       return code;

@@ -6,13 +6,15 @@
 #include "traces/search/seeds/tally.h"
 #include "traces/search/stored/known_findings.h"
 #include "traces/terminal/exit_code.h"
+#include "traces/terminal/progress.h"
+#include "traces/text.h"
 #include "traces/writer.h"
 
 namespace commands {
 namespace {
 
 // `on_run` may be empty.
-Swept sweep_of_first_run(const fuzz::Result& result, const OnRun& on_run) {
+search::Swept sweep_of_first_run(const fuzz::Result& result, const search::OnRun& on_run) {
   fuzz::Done done;
   done.first.task.seed = 1;
   done.first.result = result;
@@ -22,17 +24,18 @@ Swept sweep_of_first_run(const fuzz::Result& result, const OnRun& on_run) {
   }
   search::Tally tally;
   tally.add(done, failures);
-  Swept swept = tally.swept();
+  search::Swept swept = tally.swept();
   swept.found_by = kFirstRun;
-  for (Finding& finding : swept.findings) {
+  for (search::Finding& finding : swept.findings) {
     finding.found_by = kFirstRun;
   }
   return swept;
 }
 
 // A few seeds may all lack a fault that takes effect, and a verdict must not rest on that chance.
-void go_on_until_a_fault(const SweptSystem& tested, const RunOptions& options, SweepOptions how,
-                         const OnRun& on_run, Swept& swept) {
+void go_on_until_a_fault(const SweptSystem& tested, const RunOptions& options,
+                         search::SweepOptions how, const search::OnRun& on_run,
+                         search::Swept& swept) {
   constexpr std::uint64_t kMostSeeds = 20;
   fuzz::Evidence evidence = tested.system.about.baseline.evidence;
   evidence.note_faults(swept.faults);
@@ -50,9 +53,10 @@ void go_on_until_a_fault(const SweptSystem& tested, const RunOptions& options, S
 
 // By default they come only before a search, and not before seeds that somebody has named. Null:
 // none of them fails.
-std::optional<Swept> replay_stored_traces(const runs::System& system, const RunOptions& options,
-                                          const SweepOptions& how,
-                                          std::vector<search::StoredTrace>& stored) {
+std::optional<search::Swept> replay_stored_traces(const runs::System& system,
+                                                  const RunOptions& options,
+                                                  const search::SweepOptions& how,
+                                                  std::vector<search::StoredTrace>& stored) {
   if (!system.about.project) {
     return std::nullopt;
   }
@@ -73,28 +77,41 @@ std::optional<Swept> replay_stored_traces(const runs::System& system, const RunO
     if (const std::optional<fuzz::Cause> cause = cause_of(now.trace.verdict);
         cause && now.result == search::Retried::Result::fails) {
       const std::string found_by = "the stored trace " + file;
-      return Swept{.findings = {{.cause = *cause,
-                                 .message = now.trace.verdict.message,
-                                 .seeds = 1,
-                                 .first = now.trace.seed,
-                                 .traces = {traces::to_text(now.trace)},
-                                 .found_by = found_by}},
-                   .found_by = found_by};
+      return search::Swept{.findings = {{.cause = *cause,
+                                         .message = now.trace.verdict.message,
+                                         .seeds = 1,
+                                         .first = now.trace.seed,
+                                         .traces = {traces::to_text(now.trace)},
+                                         .found_by = found_by}},
+                           .found_by = found_by};
     }
   }
   return std::nullopt;
 }
 
+// The first failure ends the search, so there is no share that is done.
+search::AimedSweep aim_with_progress(const runs::System& system, std::uint64_t most_runs,
+                                     const search::SweepOptions& how, const search::OnRun& on_run) {
+  terminal::ProgressLine line(false);
+  const std::string limit = most_runs == UINT64_MAX ? "" : fmt::format(" of at most {}", most_runs);
+  return search::aim_until_failure(
+      system, most_runs, how, on_run, [&](const aim::Coverage& so_far) {
+        if (so_far.aims > 0) {
+          line.show(0, 0, fmt::format("{}{} aimed runs; {}", so_far.runs, limit, words_of(so_far)));
+        }
+      });
+}
+
 SweepResult search_until_failure(const SweptSystem& tested, const RunOptions& options,
-                                 const SweepOptions& how, const OnRun& on_run) {
+                                 const search::SweepOptions& how, const search::OnRun& on_run) {
   SweepResult result;
-  if (std::optional<Swept> regression =
+  if (std::optional<search::Swept> regression =
           replay_stored_traces(tested.system, options, how, result.stored)) {
     result.swept = std::move(*regression);
     return result;
   }
   if (options.aimed_runs > 0 && tested.seeds.about.aiming) {
-    result.aimed = search::aim_until_failure(tested.seeds, options.aimed_runs, how, on_run);
+    result.aimed = aim_with_progress(tested.seeds, options.aimed_runs, how, on_run);
     if (!result.aimed->swept.findings.empty()) {
       result.swept = result.aimed->swept;
       return result;
@@ -113,10 +130,10 @@ SweepResult search_until_failure(const SweptSystem& tested, const RunOptions& op
 }  // namespace
 
 SweepResult run_searches(const SweptSystem& tested, const RunOptions& options,
-                         const SweepOptions& how, const OnRun& on_run) {
+                         const search::SweepOptions& how, const search::OnRun& on_run) {
   const runs::Baseline& baseline = tested.system.about.baseline;
   if (const std::optional<fuzz::Failure>& failure = baseline.set_up_failure) {
-    const Finding finding{
+    const search::Finding finding{
         .cause = failure->cause, .message = failure->message, .seeds = 1, .first = 1, .traces = {}};
     return {.swept = {.seeds = 1, .findings = {finding}}};
   }

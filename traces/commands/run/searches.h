@@ -21,17 +21,17 @@ struct SweptSystem {
   std::optional<faults::Plan> plan = {};  // of --plan
   // A sentence for each reachability check that is missed, beside Description::quotas. It is asked
   // only if all seeds have run, and may be empty.
-  std::function<std::vector<std::string>(const Swept&)> missed = {};
+  std::function<std::vector<std::string>(const search::Swept&)> missed = {};
 };
 
 struct SweepResult {
-  Swept swept = {};  // of all searches
+  search::Swept swept = {};  // of all searches
   std::vector<search::StoredTrace> stored = {};
   std::optional<search::AimedSweep> aimed = {};
 };
 
 // Errors: faults::InputError.
 SweepResult run_searches(const SweptSystem& tested, const RunOptions& options,
-                         const SweepOptions& how, const OnRun& on_run);
+                         const search::SweepOptions& how, const search::OnRun& on_run);
 
 }  // namespace commands

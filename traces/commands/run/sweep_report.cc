@@ -36,7 +36,7 @@ std::string explain_finding(const runs::System& system, std::vector<std::string>
 
 // Its run would hang or crash again, so it is not explained. Returns the file; empty: none.
 std::string keep_trace_of_dead(const runs::System& seeds, const runs::System& system,
-                               const Finding& finding, const RunOptions& options,
+                               const search::Finding& finding, const RunOptions& options,
                                const std::optional<search::AimedSweep>& aimed) {
   if (finding.cause.kind != fuzz::Kind::hung && finding.cause.kind != fuzz::Kind::crashed) {
     return {};
@@ -49,10 +49,10 @@ std::string keep_trace_of_dead(const runs::System& seeds, const runs::System& sy
 }
 
 faults::Json report_findings(const runs::System& seeds, const runs::System& system,
-                             const Swept& swept, const RunOptions& options,
+                             const search::Swept& swept, const RunOptions& options,
                              const std::optional<search::AimedSweep>& aimed) {
   faults::Json all = faults::Json::array();
-  for (const Finding& finding : swept.findings) {
+  for (const search::Finding& finding : swept.findings) {
     const std::string property =
         finding.cause.property.empty() ? "" : label_of(system.about, finding.cause.property) + ": ";
     if (!options.shown.json) {
@@ -94,13 +94,13 @@ faults::Json report_findings(const runs::System& seeds, const runs::System& syst
   return all;
 }
 
-faults::Json violated_json(const Swept& swept) {
+faults::Json violated_json(const search::Swept& swept) {
   return traces::json_list(swept.violated, [](const auto& it) -> faults::Json {
     return {{"property", it.first}, {"seeds", it.second.seeds}, {"first", it.second.first}};
   });
 }
 
-std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
+std::string seeds_in_words(const search::Swept& swept, const SweepEnd& end) {
   if (swept.seeds >= end.seeds_asked) {
     return std::to_string(swept.seeds);
   }
@@ -119,7 +119,7 @@ std::string seeds_in_words(const Swept& swept, const SweepEnd& end) {
 int report_sweep(const SweptSystem& tested, const RunOptions& options, const SweepResult& result,
                  const SweepEnd& end) {
   const runs::System& system = tested.system;
-  const Swept& swept = result.swept;
+  const search::Swept& swept = result.swept;
   const auto& stored = result.stored;
   const auto& aimed = result.aimed;
   const faults::Json findings = report_findings(tested.seeds, system, swept, options, aimed);
@@ -147,7 +147,7 @@ int report_sweep(const SweptSystem& tested, const RunOptions& options, const Swe
                       {"too_rare", swept.missed}, {"exit_code", conclusion.exit_code},
                       {"probes", swept.hits},     {"violated", violated_json(swept)}};
     std::set<std::string> violated;
-    for (const Finding& finding : swept.findings) {
+    for (const search::Finding& finding : swept.findings) {
       violated.insert(finding.cause.property);
     }
     json.update(json_of(evidence, violated, conclusion));

@@ -4,7 +4,7 @@
 
 #include "traces/calls/bytes.h"
 #include "traces/calls/sql_tokens.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -50,8 +50,8 @@ void BankRecords::take(simnet::HostId bank, std::int64_t now_us, const faults::J
                         .amount = it.at("amount"),
                         .currency = it.at("currency"),
                         .idempotency_key = it.at("idempotency_key"),
-                        .metadata = story::dumped(it.at("metadata")),
-                        .purpose = story::dumped(it.at("purpose")),
+                        .metadata = traces::dumped(it.at("metadata")),
+                        .purpose = traces::dumped(it.at("purpose")),
                         .at_us = now_us,
                         .bank = bank});
 }

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "traces/compose/checks/anomaly_words.h"
+#include "traces/json_text.h"
 #include "traces/rows/catalog.h"
 #include "traces/rows/clients.h"
 #include "traces/rows/subject.h"
 #include "traces/rows/words.h"
 #include "traces/story/call_rows.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -31,7 +31,7 @@ void RowJudge::note_error(const RowQuery& query, const QueryReply& reply,
   using enum QueryReply::Status;
   constexpr std::size_t kError_bytes = 400;
   const bool is_refused = reply.status == refused || reply.status == lacks_table;
-  const std::string error = story::shortened(cleaned(reply.error), kError_bytes);
+  const std::string error = traces::shortened(cleaned(reply.error), kError_bytes);
   const bool has_written = reply.error.find("read-only transaction") != std::string::npos;
   const char* const hint = has_written ? "; a check must not write or lock" : "";
   const std::string what = reply.store.empty() ? error

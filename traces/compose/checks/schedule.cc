@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace compose {
@@ -183,7 +183,7 @@ Schedule schedule_of(const std::vector<calls::Call>& calls, const Deliveries& de
                           .asks_for_write = !call.request.only_reads(),
                           .is_refused = seen.is_heard && is_refused(call)});
       if (schedule.back().has_failed || schedule.back().is_refused) {
-        schedule.back().body = story::dumped(object_in_answer(call));
+        schedule.back().body = traces::dumped(object_in_answer(call));
       }
       if (call.answer && schedule.back().asks_for_write) {
         schedule.back().answer = call.answer->body;

@@ -3,6 +3,7 @@
 #include <array>
 #include <filesystem>
 
+#include "system/input/format.h"
 #include "traces/compose/project/service_files.h"
 
 namespace compose {

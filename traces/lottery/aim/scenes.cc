@@ -32,7 +32,8 @@ std::vector<properties::Scenario> scenes_of(const properties::Scenario& scenario
   return all;
 }
 
-Recipe aimed_recipe(properties::Scenario scenario, std::uint64_t seed, const faults::Plan& aimed) {
+properties::Recipe aimed_recipe(properties::Scenario scenario, std::uint64_t seed,
+                                const faults::Plan& aimed) {
   std::int64_t more_s = 0;
   const aim::Targets targets = targets_of(scenario, Sites::all);
   for (const faults::Fault& fault : aimed.faults) {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "traces/lottery/play.h"
+#include "properties/universe/recipe.h"
 
 namespace cli {
 
@@ -16,6 +16,7 @@ std::vector<properties::Scenario> shipped_scenes();
 std::vector<properties::Scenario> scenes_of(const properties::Scenario& scenario);
 
 // A run with the scenario's own faults and these, which lasts as much longer as they need.
-Recipe aimed_recipe(properties::Scenario scenario, std::uint64_t seed, const faults::Plan& aimed);
+properties::Recipe aimed_recipe(properties::Scenario scenario, std::uint64_t seed,
+                                const faults::Plan& aimed);
 
 }  // namespace cli

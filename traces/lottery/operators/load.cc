@@ -72,13 +72,13 @@ int run(const LoadChoice& choice) {
   constexpr std::string_view kScheme = "http://";
   const std::string place =
       choice.url.starts_with(kScheme) ? choice.url.substr(kScheme.size()) : choice.url;
-  const std::int64_t pause_ms = fuzz::parse_duration(choice.pause, "--pause") / 1000;
+  const std::int64_t pause_ms = input::parse_duration(choice.pause, "--pause") / 1000;
   if (pause_ms < kPauseLeast_ms) {
     throw faults::InputError(
         fmt::format("--pause: expected at least {}ms, got \"{}\"", kPauseLeast_ms, choice.pause));
   }
   std::optional<Twin> twin;
-  auto lasts = std::chrono::microseconds(fuzz::parse_duration(choice.time, "--time"));
+  auto lasts = std::chrono::microseconds(input::parse_duration(choice.time, "--time"));
   if (!choice.scenario.empty()) {
     twin.emplace(choice.scenario, choice.seed);
     lasts = std::chrono::seconds(twin->lasts_s());

@@ -7,9 +7,10 @@
 #include "properties/model/graph.h"
 #include "properties/purchases/model.h"
 #include "system/lottery/protocol/messages.h"
+#include "traces/commands/words.h"
 #include "traces/exhaustive/expanders.h"
 #include "traces/lottery/prove/paths.h"
-#include "traces/terminal/progress.h"
+#include "traces/terminal/machine.h"
 #include "traces/text.h"
 
 namespace cli {
@@ -82,13 +83,13 @@ runs::Scope scope_of_orders(const purchases::Bounds& bounds, const std::set<std:
 std::unique_ptr<Purchases> merged_model(const purchases::Bounds& bounds,
                                         const search::Proving& how) {
   constexpr std::uint64_t kLooksEvery = 64;
-  terminal::ProgressLine line(how.is_quiet);
+  const search::Progress progress = how.begin_progress();
   std::uint64_t done = 0;
   const auto go_on = [&] {
     if (++done % kLooksEvery != 0) {
       return true;
     }
-    line.show(0, 1, fmt::format("one buyer alone, {} states", done));
+    progress(0, 1, fmt::format("one buyer alone, {} states", done));
     search::Proof ignored;
     return !how.stops(ignored) && exhaustive::resident_bytes(getpid()) <= how.memory_bytes;
   };
@@ -109,14 +110,14 @@ void refuse_if_too_large(const Purchases& model, const purchases::Bounds& bounds
 
 // If it ends early, `proof` says why.
 exhaustive::Result search_within_limits(Purchases& model, const search::Proving& how,
-                                        terminal::ProgressLine& line, search::Proof& proof) {
+                                        search::Proof& proof) {
+  const search::Progress progress = how.begin_progress();
   const auto go_on = [&](const exhaustive::Counts& counts) {
     const auto all = std::max(counts.states, static_cast<std::uint64_t>(model.states_least()));
-    line.show(counts.checked, all, fmt::format("depth {}, {} states", counts.depth, counts.states));
+    progress(counts.checked, all, fmt::format("depth {}, {} states", counts.depth, counts.states));
     return counts.memory_bytes <= how.memory_bytes && !how.stops(proof);
   };
   exhaustive::Result result = exhaustive::search(model, {how.jobs, go_on});
-  line.clear();
   if (!result.is_complete && !result.failure) {
     proof.code = proof.code == terminal::kHolds ? terminal::kInconclusive : proof.code;
     proof.message =
@@ -134,9 +135,9 @@ search::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bo
   if (how.stops(proof)) {
     return proof;
   }
-  terminal::ProgressLine line(how.is_quiet);
+  const std::int64_t started_us = terminal::monotonic_us();
   model = model ? std::move(model) : merged_model(bounds, how);
-  exhaustive::Result result = search_within_limits(*model, how, line, proof);
+  exhaustive::Result result = search_within_limits(*model, how, proof);
   if (result.failure && result.failure->property == purchases::kCapMatters) {
     purchases::Bounds wider = bounds;
     if (++wider.more_sends <= purchases::kMoreSendsMax) {
@@ -153,12 +154,12 @@ search::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bo
     model = std::make_unique<Purchases>(bounds, purchases::Reductions{.merged = false}, nullptr);
     exhaustive::Result again = exhaustive::follow(*model, names_in(result.path));
     again.counts = result.counts;
-    result = again.failure ? std::move(again) : search_within_limits(*model, how, line, proof);
+    result = again.failure ? std::move(again) : search_within_limits(*model, how, proof);
   }
   const exhaustive::Counts& counts = result.counts;
   proof.counts = {
       {"states", counts.states}, {"transitions", counts.transitions}, {"depth", counts.depth}};
-  proof.wall_s = line.elapsed_s();
+  proof.wall_s = traces::seconds(terminal::monotonic_us() - started_us);
   proof.memory_bytes = counts.memory_bytes;
   if (result.failure) {
     proof.counts.back() = {"steps", result.path.size()};

@@ -1,6 +1,5 @@
 #include "traces/lottery/prove/paths.h"
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
 
 #include "properties/catalogue.h"
@@ -8,9 +7,9 @@
 #include "traces/commands/replay.h"
 #include "traces/commands/words.h"
 #include "traces/conclusion.h"
+#include "traces/json_text.h"
 #include "traces/lottery/bugs/planted.h"
 #include "traces/reader.h"
-#include "traces/story/json.h"
 #include "traces/terminal/exit_code.h"
 #include "traces/terminal/paper.h"
 #include "traces/text.h"
@@ -58,11 +57,11 @@ std::string steps_text(const std::vector<exhaustive::Line>& lines) {
   return text;
 }
 
-void refuse_other_options(const std::string& file, const CLI::App& command) {
+void refuse_other_options(const std::string& file, const std::vector<std::string>& given) {
   const std::set<std::string> known{"TRACE", "--json", "--verify", "--quiet", "--color"};
-  for (const CLI::Option* const option : command.parse_order()) {
-    if (!known.contains(option->get_name())) {
-      throw faults::InputError(option->get_name() + ": expected a trace, but " + file +
+  for (const std::string& option : given) {
+    if (!known.contains(option)) {
+      throw faults::InputError(option + ": expected a trace, but " + file +
                                " is a path of `prove`, which has no hosts and no time");
     }
   }
@@ -132,8 +131,8 @@ bool is_path_file(const std::string& file) {
   }
 }
 
-int replay_path(const std::string& file, const CLI::App& command) {
-  refuse_other_options(file, command);
+int replay_path(const std::string& file, const std::vector<std::string>& given) {
+  refuse_other_options(file, given);
   const PathFile recorded = read_path(file);
   purchases::Purchases model(recorded.bounds, {.merged = false}, {});
   const exhaustive::Result result = exhaustive::follow(model, recorded.events);
@@ -141,19 +140,19 @@ int replay_path(const std::string& file, const CLI::App& command) {
   const bool is_whole = result.path.size() == recorded.events.size();
   const bool is_same =
       is_whole && failure.property == recorded.property && failure.message == recorded.message;
-  if (command.count("--json") != 0) {
+  if (std::ranges::count(given, "--json") != 0) {
     for (const exhaustive::Line& line : model.tell(result.path)) {
       traces::say("{}\n",
-                  story::dumped({{"type", "event"}, {"step", line.step}, {"text", line.text}}));
+                  traces::dumped({{"type", "event"}, {"step", line.step}, {"text", line.text}}));
     }
-    traces::say("{}\n", story::dumped({{"type", "end"},
-                                       {"steps", result.path.size()},
-                                       {"holds", !result.failure},
-                                       {"property", failure.property},
-                                       {"message", failure.message},
-                                       {"same", is_same}}));
+    traces::say("{}\n", traces::dumped({{"type", "end"},
+                                        {"steps", result.path.size()},
+                                        {"holds", !result.failure},
+                                        {"property", failure.property},
+                                        {"message", failure.message},
+                                        {"same", is_same}}));
   } else {
-    if (command.count("--quiet") == 0) {
+    if (std::ranges::count(given, "--quiet") == 0) {
       traces::say("{}\n", result.failure ? path_explanation(model, recorded.bounds, result)
                                          : steps_text(model.tell(result.path)));
     }
@@ -174,7 +173,7 @@ int replay_path(const std::string& file, const CLI::App& command) {
     traces::say("{}", rows_of(traces::decide(result.failure ? exit_code(failure) : 0),
                               is_whole ? "PASS on this path" : "PASS up to that step"));
   }
-  if (command.count("--verify") != 0 && !is_same) {
+  if (std::ranges::count(given, "--verify") != 0 && !is_same) {
     return terminal::kNonDeterminism;
   }
   return result.failure ? exit_code(failure) : int{terminal::kHolds};

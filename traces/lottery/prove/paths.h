@@ -8,10 +8,6 @@
 #include "properties/purchases/bounds.h"
 #include "traces/exhaustive/search.h"
 
-namespace CLI {
-class App;
-}
-
 namespace cli {
 
 std::vector<std::string> names_in(const exhaustive::Path& path);
@@ -25,7 +21,7 @@ std::string save_path(const purchases::Bounds& bounds, const exhaustive::Result&
                       const std::string& findings);
 
 bool is_path_file(const std::string& file);
-// `command`: `replay`, with its options. Returns the exit code. Errors: faults::InputError.
-int replay_path(const std::string& file, const CLI::App& command);
+// `given`: the options of `replay`. Returns the exit code. Errors: faults::InputError.
+int replay_path(const std::string& file, const std::vector<std::string>& given);
 
 }  // namespace cli

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "traces/calls/call.h"
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 
 namespace trail {
 namespace {
@@ -30,7 +30,7 @@ Proposals proposals_of(const std::vector<calls::Call>& calls) {
 // The last one that has arrived in time, and that no earlier entry has taken.
 std::optional<std::size_t> take_proposal(Proposals& proposals, const Json& command,
                                          story::Time_us at_us, const story::Story& story) {
-  auto [it, end] = proposals.equal_range(story::dumped(command));
+  auto [it, end] = proposals.equal_range(traces::dumped(command));
   auto last = end;
   for (; it != end; ++it) {
     const story::Time_us arrived_us = (*story.calls)[it->second].request_transfer.arrived_us;
@@ -64,7 +64,7 @@ std::vector<Entry> entries_of(const story::Story& story, story::Time_us until_us
     const Json commands = member_or(committed[event.host], "commands", Json::array());
     const Json replies = member_or(fields, "replies", Json::array());
     if (commands.empty() || commands.size() != replies.size() ||
-        !known.insert(story::dumped(Json::array({fields.at("index"), commands}))).second) {
+        !known.insert(traces::dumped(Json::array({fields.at("index"), commands}))).second) {
       continue;
     }
     Entry entry{.index = fields.at("index"),

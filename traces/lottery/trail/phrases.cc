@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace trail {
@@ -115,7 +115,7 @@ std::string Phrases::value_of(const std::string& name, const Json& value, Filter
     return "{" + members_of(value, is_shown) + "}";
   }
   if (!value.is_array()) {
-    return value.is_string() ? value.get<std::string>() : story::dumped(value);
+    return value.is_string() ? value.get<std::string>() : traces::dumped(value);
   }
   constexpr std::size_t kShortList = 3;
   const bool is_short = subject_.references().empty() && value.size() <= kShortList;
@@ -216,7 +216,7 @@ std::string Phrases::request_of(const calls::Call& call) const {
   // A request to the built-in bank. A deadline that is missing may be the mistake.
   if (body.is_object() && body.contains("reference") && body.contains("amount")) {
     const Json deadline = body.value("not_after_us", Json(0));
-    return text + fmt::format(" {{amount={}, not_after={}}}", story::dumped(body["amount"]),
+    return text + fmt::format(" {{amount={}, not_after={}}}", traces::dumped(body["amount"]),
                               deadline == 0 ? "none"
                                             : value_of("not_after_us", deadline, is_shown_of_bank));
   }

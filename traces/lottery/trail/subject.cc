@@ -6,8 +6,8 @@
 #include <regex>
 
 #include "traces/calls/call.h"
+#include "traces/json_text.h"
 #include "traces/story/call_rows.h"
-#include "traces/story/json.h"
 
 namespace trail {
 namespace {
@@ -47,7 +47,7 @@ std::string mentioned_commands(const story::Violation& violation, const std::vec
   for (const Entry& entry : all) {
     if (violation.mentions.entries.contains(entry.index)) {
       for (const Command& command : entry.commands) {
-        text += story::dumped(command.request) + story::dumped(command.reply);
+        text += traces::dumped(command.request) + traces::dumped(command.reply);
       }
     }
   }
@@ -181,7 +181,7 @@ void Subject::add_objects_in(const Json& json) {
   const auto list = json.find("data");
   for (const Json& item : list != json.end() && list->is_array() ? *list : Json::array({json})) {
     if (is_named_in(item)) {
-      add_matches(kObject, story::dumped(item), ids_);
+      add_matches(kObject, traces::dumped(item), ids_);
     }
   }
 }
@@ -208,7 +208,7 @@ bool Subject::is_named_in(std::string_view text) const {
 }
 
 bool Subject::is_named_in(const Json& json) const {
-  return is_named_in(std::string_view(story::dumped(json)));
+  return is_named_in(std::string_view(traces::dumped(json)));
 }
 
 }  // namespace trail

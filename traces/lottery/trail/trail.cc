@@ -8,10 +8,10 @@
 
 #include "properties/catalogue.h"
 #include "system/bank/money.h"
+#include "traces/json_text.h"
 #include "traces/lottery/trail/command_rows.h"
 #include "traces/lottery/trail/failure_rows.h"
 #include "traces/lottery/trail/http_rows.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace trail {

@@ -2,18 +2,16 @@
 
 #include "traces/search/aimed/rounds.h"
 #include "traces/search/seeds/tally.h"
-#include "traces/terminal/progress.h"
 #include "traces/text.h"
 
 namespace search {
 
 AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs,
-                             const commands::SweepOptions& options,
-                             const commands::OnRun& on_failure) {
+                             const SweepOptions& options, const OnRun& on_failure,
+                             const std::function<void(const aim::Coverage&)>& on_progress) {
   fuzz::AimedRounds rounds(*system.about.aiming, {.share = {.most_runs = most_runs},
                                                   .repeat_percent = options.repeat_percent});
   runs::Queue queue(system, queue_options_of(options));
-  terminal::ProgressLine line(false);
   Tally tally;
   std::optional<runs::Run> failed;
   const auto on_run = [&](const runs::Run& run) {
@@ -25,18 +23,12 @@ AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs
     return failures.empty();
   };
   const auto show_progress = [&] {
-    if (const aim::Coverage so_far = rounds.counts(); so_far.aims > 0) {
-      // The first failure ends it, so there is no share that is done.
-      const std::string limit =
-          most_runs == UINT64_MAX ? "" : fmt::format(" of at most {}", most_runs);
-      line.show(0, 0, fmt::format("{}{} aimed runs; {}", so_far.runs, limit, words_of(so_far)));
-    }
+    on_progress(rounds.counts());
     return true;
   };
   run_keeping_failures(rounds, queue, {.on_run = on_run, .go_on = show_progress});
-  line.clear();
   AimedSweep all{.swept = {}, .coverage = rounds.finish()};
-  commands::Swept swept = tally.swept();
+  Swept swept = tally.swept();
   if (failed) {
     const fuzz::Task& task = failed->done.first.task;
     std::vector<fuzz::Failure> failures = failures_of(failed->done);
@@ -45,7 +37,7 @@ AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs
     } else {
       on_failure(failed->done, failures);
     }
-    for (commands::Finding& finding : swept.findings) {
+    for (Finding& finding : swept.findings) {
       finding.found_by = fmt::format("run {} of the aimed search", failed->number + 1);
     }
   }

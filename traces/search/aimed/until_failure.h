@@ -8,7 +8,7 @@
 namespace search {
 
 struct AimedSweep {
-  commands::Swept swept;  // its runs count as no seeds
+  Swept swept;  // its runs count as no seeds
   aim::Coverage coverage;
   std::string trace_of_dead = {};  // of a run that has hung or crashed
 };
@@ -16,7 +16,7 @@ struct AimedSweep {
 // Of `options`, the range and `progress` are not used. `on_failure` sees the run that fails.
 // REQUIRES: the system has `aiming`. Errors: as for runs::Queue::run().
 AimedSweep aim_until_failure(const runs::System& system, std::uint64_t most_runs,
-                             const commands::SweepOptions& options,
-                             const commands::OnRun& on_failure);
+                             const SweepOptions& options, const OnRun& on_failure,
+                             const std::function<void(const aim::Coverage&)>& on_progress);
 
 }  // namespace search

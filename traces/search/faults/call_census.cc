@@ -12,8 +12,6 @@
 namespace search {
 namespace {
 
-using commands::Census;
-using commands::Disturbance;
 using runs::FaultSpace;
 
 const char* kind_of(const faults::Fault& fault) {

@@ -13,9 +13,9 @@ runs::FaultSpace::Calls calls_of(const runs::System& system,
                                  std::shared_ptr<const aim::Targets> for_pairs);
 
 // Runs the recipe in another process. Null: that died.
-std::optional<commands::Census> take_census_of_calls(const runs::System& system,
-                                                     const runs::FaultSpace::Calls& calls,
-                                                     const traces::Trace& recipe,
-                                                     const Proving& how, bool is_for_pairs);
+std::optional<Census> take_census_of_calls(const runs::System& system,
+                                           const runs::FaultSpace::Calls& calls,
+                                           const traces::Trace& recipe, const Proving& how,
+                                           bool is_for_pairs);
 
 }  // namespace search

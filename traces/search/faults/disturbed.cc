@@ -5,13 +5,12 @@
 
 #include "faults/nemesis.h"
 #include "traces/commands/fault_spots.h"
+#include "traces/json_text.h"
 #include "traces/runs/processes/replays.h"
 #include "traces/runs/processes/workers.h"
 #include "traces/search/aimed/seen.h"
-#include "traces/story/call_rows.h"
-#include "traces/story/json.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 // A pair [first, end) of places in the plan.
@@ -29,7 +28,7 @@ faults::Json notes_on(const traces::LiveRun& run, std::size_t known) {
   traces::BlindSpots spots = run.blind_spots ? run.blind_spots() : traces::BlindSpots();
   for (const auto& host : run.world.hosts()) {
     if (run.cleaned) {
-      spots.merge(spared_files_of(*host, story::service_of(host->name()), run.cleaned));
+      spots.merge(spared_files_of(*host, traces::service_of(host->name()), run.cleaned));
     }
   }
   return {{"outcome", own.empty() ? faults::Outcome::never_struck : std::ranges::max(own)},
@@ -51,7 +50,7 @@ std::function<std::string()> run_noting_strikes(const runs::System& system,
   };
   return [notes, work = runs::run_of(system, recipe, how)] {
     const std::string trace = work();
-    return story::dumped(*notes) + "\n" + trace;
+    return traces::dumped(*notes) + "\n" + trace;
   };
 }
 
@@ -68,7 +67,7 @@ void add_blind_spots(const Disturbance& by, const faults::Json& notes, traces::B
   }
   if (by.fault->at_call && outcome != faults::Outcome::took_effect) {
     traces::add(spots, {{.kind = aim::blind_spot_for(outcome),
-                         .services = {story::service_of(by.fault->at_call->callers.front())},
+                         .services = {traces::service_of(by.fault->at_call->callers.front())},
                          .subject = by.words}});
   }
 }
@@ -145,4 +144,4 @@ std::optional<std::size_t> first_to_fail(const runs::System& system, const trace
   return std::nullopt;
 }
 
-}  // namespace commands
+}  // namespace search

@@ -7,7 +7,7 @@
 
 #include "traces/search/faults/moments.h"
 
-namespace commands {
+namespace search {
 
 traces::Trace prolonged(traces::Trace recipe, std::int64_t more_s);
 traces::Trace disturbed(traces::Trace recipe, const Disturbance& by);
@@ -24,4 +24,4 @@ std::optional<std::size_t> first_to_fail(const runs::System& system, const trace
                                          std::span<const Disturbance* const> all, unsigned limit_s,
                                          traces::BlindSpots& spots);
 
-}  // namespace commands
+}  // namespace search

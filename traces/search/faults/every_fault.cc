@@ -6,15 +6,12 @@
 #include "traces/search/faults/call_census.h"
 #include "traces/search/faults/disturbed.h"
 #include "traces/search/search.h"
-#include "traces/terminal/progress.h"
 #include "traces/text.h"
 #include "traces/writer.h"
 
 namespace search {
 namespace {
 
-using commands::Census;
-using commands::Disturbance;
 using input::kHolds;
 using runs::BatchReport;
 using runs::FaultSpace;
@@ -25,7 +22,7 @@ class FaultSearch final : public Search {
  public:
   FaultSearch(const runs::System& system, const FaultSpace& space, const Proving& how,
               bool has_pairs)
-      : system_(system), space_(space), how_(how), has_pairs_(has_pairs), line_(how.is_quiet) {
+      : system_(system), space_(space), how_(how), has_pairs_(has_pairs) {
     describe();
   }
 
@@ -87,13 +84,13 @@ class FaultSearch final : public Search {
     batches_ = has_pairs_ ? all_.size() : (all_.size() + kRunsPerBatch - 1) / kRunsPerBatch;
     // Proving::stops() notices an interrupt, and also says so in the proof.
     runs::Queue queue(system_, {.jobs = how_.jobs, .interrupted = {}});
-    const auto go_on = [this] {
-      line_.show(done_, own_batches(), fmt::format("{} runs", total()));
+    const Progress progress = how_.begin_progress();
+    const auto go_on = [&] {
+      progress(done_, own_batches(), fmt::format("{} runs", total()));
       return done_ == own_batches() || !how_.stops(proof_);
     };
     run(*this, queue, {.go_on = go_on});
-    line_.clear();
-    proof_.wall_s = line_.elapsed_s();
+    proof_.wall_s = traces::seconds(terminal::monotonic_us() - started_us_);
     proof_.counts.emplace_back("runs", total());
     proof_.counts.insert(proof_.counts.end(), runs_.begin(), runs_.end());
     if (proof_.code != kHolds) {
@@ -105,7 +102,7 @@ class FaultSearch final : public Search {
 
   std::optional<Census> census_of(const traces::Trace& recipe, const Proving& how) const {
     return space_.calls ? take_census_of_calls(system_, *space_.calls, recipe, how, has_pairs_)
-                        : commands::take_census(system_, space_, recipe, how, has_pairs_);
+                        : take_census(system_, space_, recipe, how, has_pairs_);
   }
 
   void describe_calls() {
@@ -237,7 +234,7 @@ class FaultSearch final : public Search {
   const FaultSpace& space_;
   const Proving& how_;
   const bool has_pairs_;
-  terminal::ProgressLine line_;
+  const std::int64_t started_us_ = terminal::monotonic_us();
   Proof proof_;
   std::optional<Counterexample> counterexample_;
   unsigned limit_s_ = 0;

@@ -9,7 +9,7 @@
 #include "traces/terminal/interrupt.h"
 #include "traces/text.h"
 
-namespace commands {
+namespace search {
 namespace {
 
 // Triggers count from the start of their millisecond (faults::Fault::at_message).
@@ -122,7 +122,7 @@ class Counter {
 
 class Disturber {
  public:
-  Disturber(const runs::FaultSpace& space, const search::Proving& how, std::set<std::string> hosts)
+  Disturber(const runs::FaultSpace& space, const Proving& how, std::set<std::string> hosts)
       : space_(space), how_(how), hosts_(std::move(hosts)) {}
 
   void add_for_message(const Occasion& at) {
@@ -203,14 +203,14 @@ class Disturber {
   }
 
   const runs::FaultSpace& space_;
-  const search::Proving& how_;
+  const Proving& how_;
   const std::set<std::string> hosts_;
 };
 
 }  // namespace
 
 std::optional<Census> take_census(const runs::System& system, const runs::FaultSpace& space,
-                                  const traces::Trace& recipe, const search::Proving& how,
+                                  const traces::Trace& recipe, const Proving& how,
                                   bool is_for_pairs) {
   const auto count = [&] {
     std::optional<Counter> counter;
@@ -241,4 +241,4 @@ std::optional<Census> take_census(const runs::System& system, const runs::FaultS
   return Census{system.parse(text->substr(end + 1)), std::move(disturber.all)};
 }
 
-}  // namespace commands
+}  // namespace search

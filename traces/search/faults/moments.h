@@ -9,7 +9,7 @@
 #include "traces/runs/system.h"
 #include "traces/search/proving.h"
 
-namespace commands {
+namespace search {
 
 // One way to disturb a run.
 struct Disturbance {
@@ -29,7 +29,7 @@ struct Census {
 // `is_for_pairs`: only messages about users, the answers to them, their tasks, and of such a task
 // only the last disk call.
 std::optional<Census> take_census(const runs::System& system, const runs::FaultSpace& space,
-                                  const traces::Trace& recipe, const search::Proving& how,
+                                  const traces::Trace& recipe, const Proving& how,
                                   bool is_for_pairs);
 
-}  // namespace commands
+}  // namespace search

@@ -11,7 +11,6 @@
 #include "traces/search/orders/reduction_check.h"
 #include "traces/search/orders/scope.h"
 #include "traces/search/orders/slow_calls.h"
-#include "traces/terminal/progress.h"
 #include "traces/text.h"
 
 namespace search {
@@ -327,13 +326,14 @@ class GroupSearch {
 }  // namespace
 
 Searched search_group(const OrderSpace& space, const orders::Group& group, Depth depth) {
-  const terminal::ProgressLine clock(true);
+  const std::int64_t started_us = terminal::monotonic_us();
   std::vector<std::string> whole;
   while (true) {
     GroupSearch search(space, group, whole);
     Searched searched = search.result(depth);
     if (search.changed_operations().empty()) {
-      searched.proof.wall_s = searched.proof.is_skipped ? 0 : clock.elapsed_s();
+      searched.proof.wall_s =
+          searched.proof.is_skipped ? 0 : traces::seconds(terminal::monotonic_us() - started_us);
       return searched;
     }
     std::ranges::copy(search.changed_operations(), std::back_inserter(whole));

@@ -20,7 +20,7 @@ traces::Trace with_order(traces::Trace recipe, const orders::Order& order) {
   recipe.scenario[orders::kOrderMember] = to_json(order);
   const std::int64_t more_ms =
       order.wait_ms + order.pause_ms + (order.jobs.empty() ? 0 : kForJobs_ms);
-  return commands::prolonged(std::move(recipe), (more_ms + 999) / 1000);
+  return prolonged(std::move(recipe), (more_ms + 999) / 1000);
 }
 
 runs::Replay OrderSearch::replay_of(const exhaustive::Schedule& schedule) const {

@@ -1,6 +1,5 @@
 #include "traces/search/orders/order_space.h"
 
-#include "traces/terminal/progress.h"
 #include "traces/text.h"
 
 namespace search {
@@ -10,7 +9,7 @@ namespace {
 bool search_orders(const OrderSpace& space, OrderSearch::Options options, Proof& proof,
                    const std::function<bool(OrderRun&)>& take) {
   const Proving& how = space.how;
-  terminal::ProgressLine line(how.is_quiet);
+  const Progress progress = how.begin_progress();
   options.jobs = how.jobs == 0 ? terminal::processors() : how.jobs;
   OrderSearch search(space.system, std::move(options), [&](OrderRun& made) {
     traces::add(proof.blind_spots, made.blind_spots);
@@ -18,13 +17,12 @@ bool search_orders(const OrderSpace& space, OrderSearch::Options options, Proof&
   });
   bool is_stopped = false;
   const auto go_on = [&] {
-    line.show(search.done(), search.known(), fmt::format("{} orders", search.done()));
+    progress(search.done(), search.known(), fmt::format("{} orders", search.done()));
     is_stopped = search.done() < search.known() && how.stops(proof);
     return !is_stopped;
   };
   runs::Queue queue(space.system, {.jobs = how.jobs, .interrupted = {}});
   run(search, queue, {.go_on = go_on});
-  line.clear();
   if (search.has_lost_a_run()) {
     proof.code = input::kInternalError;
     proof.message = "signal 9 (SIGKILL) has ended a run twice, perhaps for lack of memory";

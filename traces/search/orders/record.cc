@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/json_text.h"
 #include "traces/rows/schema.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace orders {
@@ -96,29 +96,29 @@ std::string to_text(const Record& record) {
                         turn.conflicts, turn.enabled_by ? Json(*turn.enabled_by) : Json(),
                         turn.surprises, turn.suspected, turn.is_private});
   };
-  return story::dumped({{"requests", record.requests},
-                        {"first_operation", record.first_operation},
-                        {"groups", json_of_choices(record.groups)},
-                        {"background_writes", record.background_writes},
-                        {"job_operations", record.job_operations},
-                        {"schema_facts", record.schema_facts},
-                        {"turns", traces::json_list(record.turns, turn_json)},
-                        {"operations", record.operations},
-                        {"with_stored_code", record.with_stored_code},
-                        {"final_rows", record.final_rows},
-                        {"written_tables", record.written_tables},
-                        {"deadlocked_data", json_of_data(record.deadlocked_data)},
-                        {"parallel_turns", record.parallel_turns},
-                        {"lacks_catalog", record.lacks_catalog},
-                        {"names", record.names},
-                        {"is_redundant", record.is_redundant},
-                        {"from_ms", record.from_ms},
-                        {"until_ms", record.until_ms},
-                        {"background_calls", record.background_calls},
-                        {"changed_operations", record.changed_operations},
-                        {"gaps", record.gaps},
-                        {"has_held_too_long", record.has_held_too_long},
-                        {"final_state", record.final_state}});
+  return traces::dumped({{"requests", record.requests},
+                         {"first_operation", record.first_operation},
+                         {"groups", json_of_choices(record.groups)},
+                         {"background_writes", record.background_writes},
+                         {"job_operations", record.job_operations},
+                         {"schema_facts", record.schema_facts},
+                         {"turns", traces::json_list(record.turns, turn_json)},
+                         {"operations", record.operations},
+                         {"with_stored_code", record.with_stored_code},
+                         {"final_rows", record.final_rows},
+                         {"written_tables", record.written_tables},
+                         {"deadlocked_data", json_of_data(record.deadlocked_data)},
+                         {"parallel_turns", record.parallel_turns},
+                         {"lacks_catalog", record.lacks_catalog},
+                         {"names", record.names},
+                         {"is_redundant", record.is_redundant},
+                         {"from_ms", record.from_ms},
+                         {"until_ms", record.until_ms},
+                         {"background_calls", record.background_calls},
+                         {"changed_operations", record.changed_operations},
+                         {"gaps", record.gaps},
+                         {"has_held_too_long", record.has_held_too_long},
+                         {"final_state", record.final_state}});
 }
 
 Record record_from_text(const std::string& text) {

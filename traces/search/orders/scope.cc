@@ -1,6 +1,6 @@
 #include "traces/search/orders/scope.h"
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/text.h"
 
 namespace search {
@@ -9,7 +9,7 @@ namespace {
 // The statements of an ORM fill many lines.
 std::string brief_operation(const std::string& operation) {
   constexpr std::size_t kLongest_bytes = 100;
-  return story::shortened(operation, kLongest_bytes);
+  return traces::shortened(operation, kLongest_bytes);
 }
 
 }  // namespace

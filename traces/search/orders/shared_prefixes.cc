@@ -11,9 +11,9 @@
 #include <numeric>
 #include <utility>
 
+#include "traces/json_text.h"
 #include "traces/runs/processes/channel.h"
 #include "traces/runs/processes/snapshot.h"
-#include "traces/story/json.h"
 
 namespace search {
 namespace {
@@ -49,7 +49,7 @@ class ScheduleForks {
       texts_[own_.front()] = std::move(text);
     }
     if (parent_) {
-      parent_->send(story::dumped(texts_));
+      parent_->send(traces::dumped(texts_));
       _exit(EXIT_SUCCESS);
     }
     return std::move(texts_);
@@ -141,7 +141,7 @@ std::vector<std::string> play_together(const runs::System& system, runs::Replay 
   try {
     const runs::Played played = system.play(replay);
     if (!has_failed(played.trace.verdict.outcome, played.order.value())) {
-      text = story::dumped(json_of(played.blind_spots)) + "\n" + to_text(*played.order);
+      text = traces::dumped(json_of(played.blind_spots)) + "\n" + to_text(*played.order);
     }
   } catch (const std::exception&) {
     text.clear();  // the run by itself reports it; a fork must not answer for the worker

@@ -13,7 +13,7 @@ namespace {
 
 class Seeds final : public Search {
  public:
-  explicit Seeds(const commands::SweepOptions& options) : options_(options) {}
+  explicit Seeds(const SweepOptions& options) : options_(options) {}
 
   std::optional<runs::Recipe> next() override {
     if (started_ > options_.last - options_.first) {
@@ -27,13 +27,12 @@ class Seeds final : public Search {
   bool learn(const runs::Run& /*run*/) override { return true; }
 
  private:
-  const commands::SweepOptions& options_;
+  const SweepOptions& options_;
   std::uint64_t started_ = 0;
 };
 
 // A run may also name a quota itself, by a probe.
-std::vector<std::string> missed_quotas(std::vector<runs::Quota> quotas,
-                                       const commands::Swept& swept) {
+std::vector<std::string> missed_quotas(std::vector<runs::Quota> quotas, const Swept& swept) {
   for (const auto& [name, seeds] : swept.reached) {
     if (const std::optional<std::string> situation = fuzz::quota_in(name)) {
       quotas.push_back({.situation = *situation});
@@ -53,8 +52,7 @@ std::vector<std::string> missed_quotas(std::vector<runs::Quota> quotas,
 
 }  // namespace
 
-commands::Swept sweep(const runs::System& system, const commands::SweepOptions& options,
-                      const commands::OnRun& on_run) {
+Swept sweep(const runs::System& system, const SweepOptions& options, const OnRun& on_run) {
   runs::Queue queue(system, queue_options_of(options));
   Seeds seeds(options);
   Tally tally;
@@ -79,7 +77,7 @@ commands::Swept sweep(const runs::System& system, const commands::SweepOptions& 
     return true;
   };
   run_keeping_failures(seeds, queue, {.on_run = count, .go_on = show_progress});
-  commands::Swept swept = tally.swept();
+  Swept swept = tally.swept();
   swept.seeds = tally.runs();
   swept.missed = missed_quotas(system.about.quotas, swept);
   return swept;

@@ -10,7 +10,6 @@ namespace search {
 
 // Also checks Description::quotas, and says where two runs of a seed differ. `on_run` may be empty.
 // Errors: std::runtime_error if the system cannot start a process.
-commands::Swept sweep(const runs::System& system, const commands::SweepOptions& options,
-                      const commands::OnRun& on_run);
+Swept sweep(const runs::System& system, const SweepOptions& options, const OnRun& on_run);
 
 }  // namespace search

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace commands {
+namespace search {
 
 void add(Swept& to, Swept more) {
   to.events += more.events;
@@ -22,4 +22,4 @@ void add(Swept& to, Swept more) {
   }
 }
 
-}  // namespace commands
+}  // namespace search

@@ -11,7 +11,7 @@
 #include "traces/runs/done.h"
 #include "traces/trace.h"
 
-namespace commands {
+namespace search {
 
 struct SweepOptions {
   std::uint64_t first = 1;
@@ -65,4 +65,4 @@ using OnRun = std::function<bool(const fuzz::Done&, std::vector<fuzz::Failure>&)
 // Adds the runs of another search. Of two findings with one cause, that of `to` stays.
 void add(Swept& to, Swept more);
 
-}  // namespace commands
+}  // namespace search

@@ -3,9 +3,7 @@
 namespace search {
 namespace {
 
-using commands::Finding;
-
-void count_run(commands::Swept& swept, std::uint64_t seed, const fuzz::Result& result) {
+void count_run(Swept& swept, std::uint64_t seed, const fuzz::Result& result) {
   swept.events += result.events;
   traces::add(swept.blind_spots, result.blind_spots);
   swept.undecided_runs +=
@@ -15,7 +13,7 @@ void count_run(commands::Swept& swept, std::uint64_t seed, const fuzz::Result& r
     swept.hits[probe] += times;
   }
   for (const std::string& property : result.violated) {
-    ++swept.violated.try_emplace(property, commands::Violated{.first = seed}).first->second.seeds;
+    ++swept.violated.try_emplace(property, Violated{.first = seed}).first->second.seeds;
   }
   for (const auto& [kind, times] : result.faults) {
     swept.faults += times;
@@ -31,7 +29,7 @@ void count_failure(Finding& finding, const fuzz::Failure& failure, const fuzz::E
                .traces = {}};
   }
   if (run.result && run.result->outcome != traces::Outcome::holds &&
-      finding.traces.size() < commands::kTracesMax) {
+      finding.traces.size() < kTracesMax) {
     finding.traces.push_back(run.result->trace);
   }
 }
@@ -48,15 +46,15 @@ void Tally::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failure
   }
 }
 
-commands::Swept Tally::swept() const {
-  commands::Swept swept = swept_;
+Swept Tally::swept() const {
+  Swept swept = swept_;
   for (const auto& [cause, finding] : findings_) {
     swept.findings.push_back(finding);
   }
   return swept;
 }
 
-runs::Queue::Options queue_options_of(const commands::SweepOptions& options) {
+runs::Queue::Options queue_options_of(const SweepOptions& options) {
   return {.jobs = options.jobs,
           .hang_after_us =
               options.hang_after_us == 0 ? options.hang_after_s * 1'000'000 : options.hang_after_us,

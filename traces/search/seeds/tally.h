@@ -14,15 +14,15 @@ class Tally {
   void add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures);
   std::uint64_t runs() const { return runs_; }
   // Swept::seeds is 0, because not every run is that of a seed.
-  commands::Swept swept() const;
+  Swept swept() const;
 
  private:
   std::uint64_t runs_ = 0;
-  commands::Swept swept_;
-  std::map<fuzz::Cause, commands::Finding> findings_;
+  Swept swept_;
+  std::map<fuzz::Cause, Finding> findings_;
 };
 
-runs::Queue::Options queue_options_of(const commands::SweepOptions& options);
+runs::Queue::Options queue_options_of(const SweepOptions& options);
 
 // As run(), for a search whose tasks are judged one by one. If it is interrupted, `on_run` also
 // gets the runs that have failed while an earlier one was still under way.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 
 namespace search {
 namespace {
@@ -42,7 +42,7 @@ bool is_timed(const faults::Fault& fault) {
 std::vector<std::string> replicas_of(const story::Story& story, story::HostIndex host) {
   std::vector<std::string> names;
   for (const story::Host& other : story.hosts) {
-    if (story::service_of(other.name) == story::service_of(story.hosts[host].name)) {
+    if (traces::service_of(other.name) == traces::service_of(story.hosts[host].name)) {
       names.push_back(other.name);
     }
   }
@@ -105,9 +105,10 @@ std::vector<std::string> operations_beside(const run_diff::Run& run, const fault
 std::string site_words(const faults::AtCall& site) {
   constexpr std::size_t kOperation_bytes = 100;
   const std::string serving = site.serving.value_or("");
-  return story::service_of(site.callers.front()) + " → " + story::service_of(site.callees.front()) +
-         " " + story::shortened(site.operation, kOperation_bytes) +
-         (serving.empty() ? "" : ", for " + story::shortened(serving, kOperation_bytes));
+  return traces::service_of(site.callers.front()) + " → " +
+         traces::service_of(site.callees.front()) + " " +
+         traces::shortened(site.operation, kOperation_bytes) +
+         (serving.empty() ? "" : ", for " + traces::shortened(serving, kOperation_bytes));
 }
 
 }  // namespace search

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "traces/json_text.h"
 #include "traces/search/orders/order.h"
 #include "traces/search/stored/call_sites.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 
 namespace search {

@@ -4,12 +4,12 @@
 #include <array>
 
 #include "simnet/digest.h"
+#include "traces/json_text.h"
 #include "traces/search/faults/disturbed.h"
 #include "traces/search/orders/order.h"
 #include "traces/search/search.h"
 #include "traces/search/stored/call_sites.h"
 #include "traces/search/stored/neighbours.h"
-#include "traces/story/json.h"
 #include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 #include "traces/text.h"
@@ -33,7 +33,7 @@ Names fitted_names(const Names& list, const Names& before, const Names& now) {
   Names fitted;
   for (const std::string& name : now) {
     const auto is_replica = [&](const std::string& other) {
-      return story::service_of(other) == story::service_of(name);
+      return traces::service_of(other) == traces::service_of(name);
     };
     const auto named = std::ranges::count_if(list, is_replica);
     if (std::ranges::count(list, name) != 0 ||
@@ -188,7 +188,7 @@ class Retrier {
       return {};
     }
     const auto hosts = [this] {
-      return story::dumped(system_.draw({.seed = 1}).scenario.value("hosts", faults::Json()));
+      return traces::dumped(system_.draw({.seed = 1}).scenario.value("hosts", faults::Json()));
     };
     return faults::Json::parse(
         traces::Apart(hosts, runs::hang_limit().seconds()).wait().value_or("null"));
@@ -241,7 +241,7 @@ class Retrier {
         more_s = std::max(more_s, (fault.for_ms / 1000) + 1);
       }
     }
-    recipe = commands::prolonged(std::move(recipe), more_s);
+    recipe = prolonged(std::move(recipe), more_s);
     return more_s > 0;
   }
 

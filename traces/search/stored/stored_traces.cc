@@ -5,7 +5,6 @@
 #include <fstream>
 
 #include "simnet/digest.h"
-#include "traces/commands/replay.h"
 #include "traces/commands/trace_files.h"
 #include "traces/commands/words.h"
 #include "traces/runs/recipe.h"

@@ -7,10 +7,10 @@
 #include <csignal>
 #include <cstdlib>
 
+#include "traces/json_text.h"
 #include "traces/runs/processes/apart.h"
 #include "traces/runs/processes/fork_server.h"
 #include "traces/runs/processes/snapshot.h"
-#include "traces/story/json.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/player.h"
 #include "traces/trial/engine/reference_runs.h"
@@ -132,7 +132,7 @@ std::optional<runs::PlayedSeed> play_at_server(const traces::Channel& server,
                                                const fuzz::Task& task, const Setup& setup) {
   const traces::ServedJob run(server);
   const faults::Plan& plan = task.aimed.value();
-  run.send(story::dumped(
+  run.send(traces::dumped(
       {{"plan", to_json(plan)}, {"until_ms", task.aimed_until_ms}, {"compared", task.compared}}));
   std::optional<std::string> text;
   std::optional<ReferenceRuns> references;

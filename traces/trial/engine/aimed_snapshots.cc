@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "traces/story/json.h"
+#include "traces/json_text.h"
 #include "traces/trial/engine/boots.h"
 
 namespace trial {
@@ -71,7 +71,7 @@ void AimedSnapshots::note_calls(std::uint64_t seed, const std::vector<aim::Watch
   for (const aim::Watch::Told& told : calls) {
     json.push_back(noted_members(told));
   }
-  noted_calls_.add(std::to_string(seed), story::dumped(json));
+  noted_calls_.add(std::to_string(seed), traces::dumped(json));
 }
 
 // Those before the first fault of the task, the earliest first.

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "traces/json_text.h"
 #include "traces/runs/processes/workers.h"
-#include "traces/story/json.h"
 #include "traces/text.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/scenario.h"
@@ -26,7 +26,7 @@ Json look_at_machines(const Setup& setup, std::uint64_t seed) {
         }
       }
     }
-    return story::dumped({{"scenario", scenario_of(setup, world)}, {"struck", struck}});
+    return traces::dumped({{"scenario", scenario_of(setup, world)}, {"struck", struck}});
   };
   const std::optional<std::string> text = runs::answer_to({.work = look});
   if (!text) {

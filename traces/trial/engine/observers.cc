@@ -4,8 +4,8 @@
 #include <stdexcept>
 
 #include "traces/explain/delay_race.h"
+#include "traces/json_text.h"
 #include "traces/story/call_messages.h"
-#include "traces/story/json.h"
 #include "traces/trial/recipe.h"
 
 namespace trial {
@@ -125,7 +125,7 @@ void Observers::record(const story::Narration& narration, const faults::Nemesis&
   run_.on_told([this](Told told) {
     const bool is_named = !told.fields.is_null();
     recorder_.add_event(told.at, told.host - 1, is_named ? told.what : "trial.told",
-                        story::dumped(is_named ? told.fields : faults::Json{{"text", told.what}}));
+                        traces::dumped(is_named ? told.fields : faults::Json{{"text", told.what}}));
     recorder_.story().events.back().printed = told.printed;
     if (how_->on_event) {
       how_->on_event(told.at, world_.host(told.host).name(), recorder_.story().events.back().name);

@@ -207,7 +207,7 @@ void Player::attach_scene() {
   attached_->attach({.recipe = trace_,
                      .watch = observers_.watch(),
                      .nemesis = *nemesis_,
-                     .references = programs->references.get(),
+                     .references = setup_->programs->references.get(),
                      .inquiry = programs->inquiry.get(),
                      .database_report = observers_.database_report(),
                      .detach = detach});
@@ -460,7 +460,7 @@ Played Player::result(bool whole) {
   played.blind_spots = scene_->review(observers_.calls());
   // The aimed search reports its own faults, because it tries them again.
   if (trace_.verdict.outcome == traces::Outcome::holds && how_->seen == nullptr) {
-    using enum commands::Faults;
+    using enum search::Faults;
     const auto origin = setup_->plan && how_->recipe == nullptr ? given : drawn;
     traces::add(played.blind_spots, blind_spots_of(trace_.plan, played.outcomes, origin));
   }

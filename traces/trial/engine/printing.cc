@@ -5,8 +5,8 @@
 #include "traces/commands/explanation.h"
 #include "traces/commands/run/listing.h"
 #include "traces/commands/words.h"
+#include "traces/json_text.h"
 #include "traces/story/in_order.h"
-#include "traces/story/json.h"
 #include "traces/story/steps.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/columns.h"
@@ -114,7 +114,7 @@ void print_lines(const story::Story& story, const commands::Shown& shown, comman
       continue;
     }
     if (shown.json) {
-      telling.add(it.json.is_null() ? "" : story::dumped(it.json) + "\n");
+      telling.add(it.json.is_null() ? "" : traces::dumped(it.json) + "\n");
     } else if (it.has_text) {
       telling.whole_step(it.line);
     }
@@ -194,7 +194,7 @@ commands::Replayed play_and_print(const Setup& setup, Play how, const Printing& 
   const bool is_stopped = stopper.stopped_at().has_value();
   const auto report = [=, json = shown.json](const std::vector<std::string>& notes) {
     if (json) {
-      traces::say("{}\n", story::dumped(end));
+      traces::say("{}\n", traces::dumped(end));
       return;
     }
     const bool is_open = verdict.outcome == traces::Outcome::interrupted;

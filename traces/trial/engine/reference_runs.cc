@@ -6,8 +6,8 @@
 #include <csignal>
 #include <utility>
 
+#include "traces/json_text.h"
 #include "traces/runs/processes/apart.h"
-#include "traces/story/json.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/playing.h"
 #include "traces/trial/engine/program_scene.h"
@@ -37,7 +37,7 @@ void stand_by(Setup setup, const traces::Channel& requests) {
     const traces::Trace recipe =
         traces::trace_from_json(request.at(0), "trace", scenario_reader(setup));
     prepare_start_up(setup, {.recipe = &recipe});
-    const auto run = [&] { return story::dumped(answer_of(setup, recipe, request.at(1))); };
+    const auto run = [&] { return traces::dumped(answer_of(setup, recipe, request.at(1))); };
     const std::optional<std::string> answer = traces::Apart(run).wait();
     // Once more if its process has died, which may be a mishap of the host.
     asker.send(answer ? *answer : traces::Apart(run).wait().value_or("null"));
@@ -80,7 +80,7 @@ ReferenceRuns::~ReferenceRuns() {
 std::optional<faults::Json> ReferenceRuns::ask(const traces::Trace& recipe,
                                                const faults::Json& question) const {
   const std::string request =
-      story::dumped(faults::Json::array({traces::to_json(recipe), question}));
+      traces::dumped(faults::Json::array({traces::to_json(recipe), question}));
   std::optional<std::string> text = memo_->find(request);
   if (!text) {
     std::pair<traces::Channel, traces::Channel> ends = traces::Channel::make();
