@@ -8,7 +8,7 @@
 
 #include "traces/calls/bytes.h"
 #include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/json_text.h"
 
 namespace rows {
 namespace {
