@@ -133,32 +133,37 @@ include(simnet/guests/guest.cmake)
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   include(simnet/guests/kernel/kernel.cmake)
 endif()
-drawproof_library(traces     traces         COLD ROOMS runs/processes shrink DEPS faults)
-drawproof_library(linearizability properties/linearizability ROOMS transactions DEPS input)
+drawproof_library(linearizability properties/linearizability ROOMS files transactions DEPS input)
+
+drawproof_add_library(core STATIC)  # the engine, and what it needs above the simulator
+drawproof_compile_quickly(drawproof_core)
+drawproof_library(text       system/text     INTO core DEPS input)
+drawproof_library(calls      simnet/calls    INTO core ROOMS protocols splitting DEPS text simnet)
+drawproof_library(guest_rows properties/rows INTO core DEPS calls SQLite::SQLite3 OpenSSL::Crypto)
+drawproof_library(model      properties/model INTO core DEPS simnet)
+drawproof_library(engine     properties/engine INTO core
+  ROOMS trace processes observed shrink runs search search/seeds search/aimed search/faults search/orders
+  DEPS faults calls guest_rows)
+drawproof_library(exhaustive traces/exhaustive INTO core DEPS engine model)
+
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
-drawproof_library(calls      traces/calls    INTO tools ROOMS protocols splitting DEPS traces simnet)
-drawproof_library(guest_rows traces/rows     INTO tools DEPS traces calls SQLite::SQLite3 OpenSSL::Crypto)
-drawproof_library(runs       traces/runs     INTO tools DEPS traces)
-drawproof_library(aim        traces/search/aimed INTO tools DEPS traces calls faults)
-drawproof_library(fuzz       traces/fuzz     INTO tools DEPS aim runs traces SQLite::SQLite3)
-drawproof_library(story      traces/story    INTO tools DEPS traces calls script)
-drawproof_library(run_diff   traces/explain  INTO tools DEPS story calls)
-drawproof_library(terminal   traces/terminal INTO tools DEPS story run_diff fuzz)
+drawproof_library(fuzz       traces/fuzz     INTO tools DEPS engine SQLite::SQLite3)
+drawproof_library(story      traces/story    INTO tools DEPS engine script)
+drawproof_library(run_diff   traces/explain  INTO tools DEPS story)
+drawproof_library(terminal   traces/terminal INTO tools DEPS run_diff)
 drawproof_library(exports    traces/exports  INTO tools DEPS story)
-drawproof_library(view       traces/view     INTO tools DEPS story run_diff ZLIB::ZLIB OpenSSL::Crypto)
-drawproof_library(model      properties/model INTO tools DEPS simnet)
-drawproof_library(exhaustive traces/exhaustive INTO tools DEPS traces model)
-drawproof_library(orders     traces/search/orders INTO tools DEPS aim calls guest_rows story exhaustive)
-drawproof_library(search     traces/search   INTO tools ROOMS faults seeds stored DEPS runs)
-drawproof_library(shrink_driver traces/shrink/driver INTO tools DEPS runs)
-drawproof_library(commands   traces/commands INTO tools ROOMS debug prove run
-  DEPS fuzz run_diff terminal view exports CLI11::CLI11 ${CMAKE_DL_LIBS})
-drawproof_library(trial      traces/trial COLD ROOMS engine DEPS aim orders commands fuzz terminal view probe)
+drawproof_library(view       traces/view     INTO tools DEPS run_diff ZLIB::ZLIB OpenSSL::Crypto)
+drawproof_library(causes     traces/causes   INTO tools DEPS terminal)
+drawproof_library(findings   traces/findings INTO tools DEPS causes exports fuzz)
+drawproof_library(commands   traces/commands INTO tools ROOMS debug program prove run
+  DEPS findings view CLI11::CLI11 ${CMAKE_DL_LIBS})
+drawproof_library(trial      traces/trial COLD ROOMS compiled engine DEPS commands probe)
+
 drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
-drawproof_library(images     traces/images  INTO cli DEPS traces crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
-drawproof_library(tls        traces/tls     INTO cli DEPS traces OpenSSL::SSL)
+drawproof_library(images     simnet/containers/images INTO cli DEPS text crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
+drawproof_library(tls        simnet/containers/tls INTO cli DEPS text OpenSSL::SSL)
 drawproof_library(compose    traces/compose INTO cli ROOMS checks init project
   DEPS images tls trial guests linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
@@ -185,15 +190,15 @@ if(DRAWPROOF_LOTTERY)
           accounts web deployment simulated/client simulated/player simulated/staff
     DEPS replica traffic websocket script bls crypto bank ${XXHASH_LIBRARY} ${UTF8PROC_LIBRARY} OpenSSL::Crypto)
   include(system/lottery/page/page.cmake)
-  drawproof_library(serve      system/serve   COLD ROOMS backup watch DEPS real lottery input ${SODIUM_LIBRARY})
-  drawproof_library(properties properties
+  drawproof_library(serve      system/serve   COLD ROOMS backup house watch DEPS real lottery input ${SODIUM_LIBRARY})
+  drawproof_library(properties properties/lottery
     ROOMS evidence sales draws replication traffic pages accounts monitors monitors/raft reference universe universe/garbled
       universe/mix
     DEPS lottery sim_env faults linearizability)
-  set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/catalogue.cc  # it only declares the classes
+  set_source_files_properties(${PROJECT_SOURCE_DIR}/properties/lottery/evidence/catalogue.cc  # it only declares the classes
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   include(properties/scenarios.cmake)
-  drawproof_library(purchases  properties/purchases DEPS model lottery sim_env)
+  drawproof_library(purchases  properties/lottery/purchases DEPS model lottery sim_env)
   drawproof_add_library(lottery_cli STATIC)  # traces/lottery/commands.cmake has the rest
   drawproof_library(serve_commands system/serve/commands INTO lottery_cli DEPS serve CLI11::CLI11)
   drawproof_library(witness    traces/lottery/witness  INTO lottery_cli DEPS story properties)
@@ -209,7 +214,7 @@ if(PROJECT_IS_TOP_LEVEL AND NOT DRAWPROOF_SANITIZE)
 endif()
 if(DRAWPROOF_TESTS)
   find_package(rapidcheck REQUIRED)
-  drawproof_library(generators properties/generators DEPS properties rapidcheck)
+  drawproof_library(generators properties/lottery/generators DEPS properties rapidcheck)
 endif()
 include(properties/bugs.cmake)
 if(DRAWPROOF_TESTS)

@@ -8,7 +8,7 @@ foreach(file ${scenario_files})
   string(APPEND scenario_table "    {\"${name}\", R\"json(${text})json\"},\n")
 endforeach()
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/shipped_scenarios.cc @ONLY CONTENT
-"#include \"properties/universe/shipped_scenarios.h\"
+"#include \"properties/lottery/universe/shipped_scenarios.h\"
 
 namespace properties {
 

@@ -21,8 +21,8 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests probe input faults traces calls runs aim tools fuzz script story run_diff terminal view exports
-  model exhaustive orders search shrink_driver commands trial)
+set(drawproof_installed simnet guests probe input faults script core text calls guest_rows model engine exhaustive
+  tools fuzz story run_diff terminal exports view causes findings commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.

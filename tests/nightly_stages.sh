@@ -102,7 +102,7 @@ docs() { tests/readme "$build"; }
 workflows() { tests/linters/workflows "$build"; }
 
 properties() { tests/property_seeds "$SEED" "$((SEED + $(size 0 2)))"; }
-decoders() { tests/traces/calls/fuzzer/run "$build" "$((SEED + 1))" "$(size 100000 20000000)"; }  # seed 0 would be random
+decoders() { tests/simnet/calls/fuzzer/run "$build" "$((SEED + 1))" "$(size 100000 20000000)"; }  # seed 0 would be random
 
 fuzz() {
   local scenarios options=(--seed-base "$SEED" --hang-after 10m --db "$build/nightly.db" --findings "$build/findings/nightly")

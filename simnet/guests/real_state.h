@@ -1,6 +1,6 @@
 // What the guests of a world have outside the simulator's process: their stubs, and the memory that
 // these share. fork() copies neither, so a fork of the simulator asks for copies before it goes on.
-// traces/runs/processes/snapshot.h is the way to use this.
+// properties/engine/processes/snapshot.h is the way to use this.
 #pragma once
 
 #include <sys/types.h>

@@ -25,7 +25,7 @@
 //   name share one object, a malformed name does not compile, and a hit is a load, a test and an
 //   increment.
 // - simnet and faults have no probes. They link nothing of `system/probe`, and simnet is a
-//   package of its own. They have counters instead, which `properties/universe/probes.cc` turns
+//   package of its own. They have counters instead, which `properties/lottery/universe/probes.cc` turns
 //   into probes.
 // - Counts are separate from the probes, with one array per universe, so that universes in the same
 //   process do not affect each other's counts.

@@ -111,7 +111,7 @@ class Log {
   StoredLog read();
   // The first entry from which on the history and the log have all.
   raft::Index first_kept();
-  // For the simulation, which tests that such a log opens (properties/universe/folder_mishaps.h).
+  // For the simulation, which tests that such a log opens (properties/lottery/universe/folder_mishaps.h).
   // Moves all records to the history, and writes one with the entries that the log needs into `to`,
   // as the release 9597489 did. That file can take the place of both of the log's own. Returns the
   // second copy of its head.

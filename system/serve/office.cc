@@ -4,7 +4,7 @@
 
 #include "system/env/async.h"
 #include "system/lottery/protocol/payment_messages.h"
-#include "system/serve/backup/backup_offer.h"
+#include "system/serve/backup_offer.h"
 
 namespace serve {
 namespace {

@@ -11,7 +11,7 @@
 #include "system/lottery/rules/ledger_state.h"
 #include "system/lottery/rules/schema.h"
 #include "system/replica/log.h"
-#include "system/serve/backup/new_folder.h"
+#include "system/serve/new_folder.h"
 #include "system/store/database.h"
 #include "system/store/read_only_disk.h"
 

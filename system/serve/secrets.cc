@@ -11,7 +11,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/rpc/codec.h"
 

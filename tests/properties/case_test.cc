@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "properties/generators/generators.h"
+#include "properties/lottery/generators/generators.h"
 #include "tests/properties/searched.h"
 
 namespace properties {

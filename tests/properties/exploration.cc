@@ -5,14 +5,14 @@
 #include <fstream>
 #include <iostream>
 
-#include "properties/generators/generators.h"
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/trace/writer.h"
+#include "properties/lottery/generators/generators.h"
 #include "simnet/keep_memory.h"
 #include "tests/properties/searched.h"
 #include "traces/lottery/aim/call_watch.h"
 #include "traces/lottery/play.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/writer.h"
 
 namespace properties {
 namespace {

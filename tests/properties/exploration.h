@@ -4,8 +4,8 @@
 
 #include <functional>
 
-#include "properties/generators/check.h"
-#include "properties/generators/outcome.h"
+#include "properties/lottery/generators/check.h"
+#include "properties/lottery/generators/outcome.h"
 
 namespace properties {
 

@@ -1,11 +1,11 @@
 // What the lottery promises, on 500 generated universes: whole deployments, in which buyers submit
 // things twice while servers crash, the network splits and the bank misbehaves.
-// properties/generators/generators.cc draws them; `tests/demo oversell` shows a test fail.
+// properties/lottery/generators/generators.cc draws them; `tests/demo oversell` shows a test fail.
 #include <cstdio>
 #include <iterator>
 #include <sstream>
 
-#include "properties/oracle.h"
+#include "properties/lottery/oracle.h"
 #include "tests/properties/exploration.h"
 #include "tests/properties/searched.h"
 

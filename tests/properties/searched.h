@@ -9,7 +9,7 @@
 #include <functional>
 #include <string>
 
-#include "properties/generators/check.h"
+#include "properties/lottery/generators/check.h"
 #include "simnet/digest.h"
 
 namespace properties {

@@ -1,4 +1,4 @@
-#include "properties/evidence/sentence.h"
+#include "properties/lottery/reference/sentence.h"
 
 #include <gtest/gtest.h>
 

@@ -77,13 +77,18 @@ const Exception kExceptions[] = {
 };
 
 bool applies(Where where, std::string_view path) {
-  const bool chances = starts_with_folder(path, "simnet") || starts_with_folder(path, "faults");
+  const auto is_in = [path](std::initializer_list<std::string_view> folders) {
+    return std::ranges::any_of(folders, [path](auto it) { return starts_with_folder(path, it); });
+  };
+  // These prepare, watch or search runs from outside.
+  const bool is_tool = is_in({"system/text", "simnet/calls", "simnet/containers", "properties/engine", "properties/rows"});
+  const bool chances = is_in({"simnet", "faults"}) && !is_tool;
   // No universe runs a model of `prove`. Its search only looks states up in hash tables.
   const bool is_model = starts_with_folder(path, "properties/model") ||
-                        starts_with_folder(path, "properties/purchases");
+                        starts_with_folder(path, "properties/lottery/purchases");
   const bool simulated =
-      chances || (starts_with_folder(path, "properties") && !is_model) ||
-      (starts_with_folder(path, "system") && !starts_with_folder(path, "system/real") &&
+      chances || (starts_with_folder(path, "properties") && !is_model && !is_tool) ||
+      (starts_with_folder(path, "system") && !starts_with_folder(path, "system/real") && !is_tool &&
        !starts_with_folder(path, "system/serve") &&
        !starts_with_folder(path, "system/bank/command"));
   if (starts_with_folder(path, "simnet/guests")) {
@@ -98,14 +103,9 @@ bool applies(Where where, std::string_view path) {
       return simulated;
     case Where::kFolders:
       return simulated || is_model ||
-             (starts_with_folder(path, "traces") && !starts_with_folder(path, "traces/cli") &&
-              !starts_with_folder(path, "traces/lottery") &&
-              !starts_with_folder(path, "traces/commands") &&
-              !starts_with_folder(path, "traces/terminal") &&
-              // they watch processes
-              path != "traces/runs/processes/apart.cc" &&
-              path != "traces/runs/processes/hang_limit.cc" &&
-              path != "traces/runs/processes/hang_watch.cc");
+             ((is_tool || is_in({"traces"})) &&
+              !is_in({"traces/cli", "traces/lottery", "traces/commands", "traces/terminal",
+                      "properties/engine/processes"}));
   }
   return false;
 }

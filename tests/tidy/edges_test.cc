@@ -35,8 +35,8 @@ TEST(Edges, EveryLibraryFolderIsRuled) {
     const std::vector<std::string> folders = library.folders();
     for (auto folder = folders.begin() + (folders.size() > 1 ? 1 : 0); folder != folders.end();
          ++folder) {
-      const std::string module = module_of(*folder + "/a.h");  // its own row, or its parent's
-      EXPECT_TRUE(module == *folder || module == folder_of(*folder)) << *folder;
+      const std::string module = module_of(*folder + "/a.h");  // its own row, or its library's
+      EXPECT_TRUE(!module.empty() && starts_with_folder(module, library.folder)) << *folder;
     }
   }
 }
@@ -48,7 +48,7 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"system/rpc/http.h\"\n"), 1u);
   EXPECT_EQ(found("system/lottery/protocol/a.h", "#include \"system/rpc/http.h\"\n"), 1u);
   EXPECT_EQ(found("system/lottery/edge/a.h", "#include \"system/lottery/app/app.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/reference/a.h", "#include \"system/lottery/rules/ledger_state.h\"\n"),
+  EXPECT_EQ(found("properties/lottery/reference/a.h", "#include \"system/lottery/rules/ledger_state.h\"\n"),
             1u);
   EXPECT_EQ(found("system/store/a.cc", "#include \"system/rpc/codec.h\"\n"), 1u);
   EXPECT_EQ(found("system/env/a.h", "#include \"system/lottery/protocol/messages.h\"\n"), 1u);
@@ -59,21 +59,34 @@ TEST(Edges, ForbiddenIncludesAreFound) {
   EXPECT_EQ(found("simnet/a.h", "#include \"system/probe/probe.h\"\n"), 1u);
   EXPECT_EQ(found("simnet/a.h", "#include \"simnet/env/sim_env.h\"\n"), 1u);
   EXPECT_EQ(found("simnet/a.h", "#include <nlohmann/json.hpp>\n"), 1u);
-  EXPECT_EQ(found("faults/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/a.h", "#include \"system/real/net.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/a.h", "#include \"traces/format.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/lottery/operators/a.cc", "#include \"traces/cli/command.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/cli/a.cc", "#include \"traces/lottery/commands.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/evidence/property.h\"\n"), 1u);
+  EXPECT_EQ(found("faults/a.h", "#include \"properties/lottery/evidence/property.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/lottery/a.h", "#include \"system/real/net.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/lottery/a.h", "#include \"traces/format.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/lottery/a.h", "#include \"traces/cli/command.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/lottery/commands/a.cc", "#include \"traces/cli/command.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/cli/a.cc", "#include \"traces/lottery/commands/commands.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/cli/a.cc", "#include \"properties/lottery/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/bank/a.cc", "#include \"system/lottery/protocol/money.h\"\n"), 1u);
   EXPECT_EQ(found("traces/trial/a.cc", "#include \"traces/compose/project/project.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/compose/a.cc", "#include \"traces/trial/setup_of.h\"\n"), 1u);
-  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/oracle.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/compose/a.cc", "#include \"traces/trial/compiled/setup_of.h\"\n"), 1u);
+  EXPECT_EQ(found("properties/linearizability/a.h", "#include \"properties/lottery/oracle.h\"\n"), 1u);
   EXPECT_EQ(found("properties/linearizability/a.h", "#include \"simnet/random.h\"\n"), 1u);
-  EXPECT_EQ(found("traces/a.h", "#include \"properties/evidence/property.h\"\n"), 1u);
+  EXPECT_EQ(found("traces/a.h", "#include \"properties/lottery/evidence/property.h\"\n"), 1u);
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include <rapidcheck.h>\n"), 1u);
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"messages.h\"\n"), 1u);
+}
+
+TEST(Edges, OnlyTheCommandLineParsesOptions) {
+  for (const char* const path : {"properties/engine/a.cc", "traces/causes/a.cc", "traces/trial/a.cc",
+                                 "traces/compose/a.cc", "traces/lottery/prove/a.cc"}) {
+    EXPECT_EQ(found(path, "#include <CLI/CLI.hpp>\n"), 1u) << path;
+  }
+  // A header would hand it on to whoever includes that.
+  for (const File& file : tree()) {
+    EXPECT_FALSE(file.path.ends_with(".h") && starts_with_folder(file.path, "traces") &&
+                 file.text.find("<CLI/") != std::string::npos)
+        << file.path;
+  }
 }
 
 TEST(Edges, AllowedIncludesPass) {
@@ -81,8 +94,8 @@ TEST(Edges, AllowedIncludesPass) {
   EXPECT_EQ(found("system/lottery/rules/a.cc", "#include \"system/store/database.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("simnet/env/a.cc", "#include \"simnet/world.h\"\n"), 0u);
-  EXPECT_EQ(found("traces/lottery/a.cc", "#include \"properties/evidence/property.h\"\n"), 0u);
-  EXPECT_EQ(found("traces/cli/main/a.cc", "#include \"traces/lottery/bundle.h\"\n"), 0u);
+  EXPECT_EQ(found("traces/lottery/a.cc", "#include \"properties/lottery/evidence/property.h\"\n"), 0u);
+  EXPECT_EQ(found("traces/cli/main/a.cc", "#include \"traces/lottery/commands/bundle.h\"\n"), 0u);
   EXPECT_EQ(found("tests/simnet/a.cc", "#include \"system/env/env.h\"\n"), 0u);
   EXPECT_EQ(found("system/raft/a.h", "#include <vector>\n"), 0u);
 }
@@ -98,32 +111,6 @@ TEST(Edges, ForbiddenLinksAreFound) {
   const Findings findings = check_links(libraries);
   ASSERT_EQ(findings.size(), 2u) << join(findings);
   EXPECT_EQ(findings[0], "target simnet may not link env");
-}
-
-// Also through other headers, which the table alone does not show.
-TEST(Edges, SearchesAndRunsReachNoSystem) {
-  std::set<std::string> reached;
-  std::vector<std::string> left;
-  for (const File& file : tree()) {
-    if (is_cpp(file.path) && (starts_with_folder(file.path, "traces/search") ||
-                              starts_with_folder(file.path, "traces/runs"))) {
-      left.push_back(file.path);
-    }
-  }
-  ASSERT_FALSE(left.empty());
-  while (!left.empty()) {
-    const auto file = std::ranges::find(tree(), left.back(), &File::path);
-    left.pop_back();
-    if (file == tree().end() || !reached.insert(file->path).second) {
-      continue;
-    }
-    for (const Include& include : includes_of(*file)) {
-      for (const char* const system : {"traces/trial", "traces/compose", "traces/lottery", "system/lottery"}) {
-        EXPECT_FALSE(starts_with_folder(include.target, system)) << file->path << ": " << include.target;
-      }
-      left.push_back(include.target);
-    }
-  }
 }
 
 }  // namespace

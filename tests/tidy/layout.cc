@@ -21,13 +21,13 @@ bool is_released(const std::string& path, std::string_view noun) {
       {"traces/exports/chrome.", {"ledger", "purchase", "bank"}},
       {"traces/exports/jsonl.cc", {"purchase", "bank"}},
       // RecipeSize::tickets
-      {"traces/shrink/shrink.", {"ticket"}},
+      {"properties/engine/shrink/shrink.", {"ticket"}},
       // trial::bank(), which runs `drawproof bank`
       {"traces/trial/bank.h", {"bank"}},
       // `builtin: bank`, which does the same
       {"traces/compose/", {"bank"}},
       // OpenSSL's name for what resumes a session
-      {"traces/tls/terminator.cc", {"ticket"}},
+      {"simnet/containers/tls/terminator.cc", {"ticket"}},
       // the model of Jepsen's bank workload
       {"properties/linearizability/", {"bank"}}};
   return std::ranges::any_of(kReleased, [&](const ReleasedNouns& released) {
@@ -52,8 +52,9 @@ Findings check_platform_nouns(const File& file) {
                                          "ledger",  "bank",    "prize",    "payout",
                                          "winner",  "cashier", "jackpot"};
   if (!is_program_text(file.path) ||
-      !is_in_any(file.path, {"simnet", "faults", "traces", "properties/linearizability",
-                             "properties/model"}) ||
+      !is_in_any(file.path,
+                 {"simnet", "faults", "traces", "properties/linearizability", "properties/model",
+                  "properties/engine", "properties/rows", "system/text"}) ||
       is_in_any(file.path, {"traces/lottery", "traces/cli"})) {
     return {};
   }

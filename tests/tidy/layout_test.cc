@@ -22,16 +22,16 @@ TEST(Layout, TheLotteryInThePlatformIsFound) {
       Findings{
           "traces/view/a.js:2: `ticket`: the platform does not know the lottery; give it a hook"});
   EXPECT_EQ(check_platform_nouns({"traces/lottery/a.cc", "int tickets;"}).size(), 0U);
-  EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int tickets;"}).size(), 0U);
-  EXPECT_EQ(check_platform_nouns({"traces/shrink/shrink.h", "int prizes;"}).size(), 1U);
+  EXPECT_EQ(check_platform_nouns({"properties/engine/shrink/shrink.h", "int tickets;"}).size(), 0U);
+  EXPECT_EQ(check_platform_nouns({"properties/engine/shrink/shrink.h", "int prizes;"}).size(), 1U);
 }
 
 // A single run may have a process of its own (Apart), but only Workers keeps several.
 TEST(Layout, OneFileKeepsSeveralRunsUnderWay) {
   EXPECT_EQ(files_with(tree(), "traces", R"(<\s*(traces::)?Apart\b|\bPool\s+\w+\s*[({;])"),
             Findings{});
-  EXPECT_EQ(files_with(tree(), "traces", R"(=\s*(runs::)?start_worker_process\()"),
-            Findings{"traces/runs/processes/workers.cc"});
+  EXPECT_EQ(files_with(tree(), "properties", R"(=\s*(runs::)?start_worker_process\()"),
+            Findings{"properties/engine/processes/workers.cc"});
 }
 
 TEST(Layout, ALargeFolderIsFound) {

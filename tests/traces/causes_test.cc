@@ -1,5 +1,5 @@
 // The search for the faults that a failure needs, against made-up systems.
-#include "traces/shrink/causes.h"
+#include "properties/engine/shrink/causes.h"
 
 #include <gtest/gtest.h>
 

@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "faults/input.h"
+#include "system/text/inert.h"
 #include "tests/traces/program.h"
-#include "traces/inert.h"
 
 namespace cli_test {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "tests/traces/program.h"
-#include "traces/commands/words.h"
+#include "traces/terminal/words.h"
 #include "traces/lottery/exit_code.h"
 
 namespace cli_test {

@@ -1,5 +1,5 @@
 // A second run against a trace: where they part is found, and said.
-#include "traces/compare.h"
+#include "properties/engine/trace/compare.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "tests/traces/sample.h"
 
 namespace traces_test {

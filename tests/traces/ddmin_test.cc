@@ -1,5 +1,5 @@
 // ddmin against predicates of every sort, monotone and not.
-#include "traces/shrink/ddmin.h"
+#include "properties/engine/shrink/ddmin.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "properties/universe/scenario.h"
-#include "properties/universe/shipped_scenarios.h"
+#include "properties/lottery/universe/scenario.h"
+#include "properties/lottery/universe/shipped_scenarios.h"
 #include "tests/faults/mutate.h"
 
 namespace cli_test {

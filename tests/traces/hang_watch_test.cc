@@ -1,5 +1,5 @@
 // Only processor time, or a sleep that nothing ends, makes a process hang.
-#include "traces/runs/processes/hang_watch.h"
+#include "properties/engine/processes/hang_watch.h"
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -8,7 +8,7 @@
 #include <csignal>
 #include <thread>
 
-#include "traces/runs/processes/apart.h"
+#include "properties/engine/processes/apart.h"
 
 namespace hang_watch_test {
 namespace {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "traces/lottery/operators/answers.h"
+#include "traces/lottery/commands/operators/answers.h"
 
 namespace traces_test {
 namespace {

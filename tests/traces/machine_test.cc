@@ -1,14 +1,14 @@
 // The number of jobs follows the affinity mask and the quotas of control groups.
-#include "traces/terminal/machine.h"
+#include "properties/engine/processes/machine.h"
 
 #include <gtest/gtest.h>
 #include <sched.h>
 
 #include <filesystem>
 
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/processes/cgroup.h"
 #include "tests/support/folder.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/terminal/cgroup.h"
 
 namespace machine_test {
 namespace {

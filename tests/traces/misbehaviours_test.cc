@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "properties/engine/search/aimed/aims.h"
+#include "properties/engine/search/aimed/watch.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
-#include "traces/search/aimed/aims.h"
-#include "traces/search/aimed/watch.h"
 
 namespace misbehaviours_test {
 namespace {

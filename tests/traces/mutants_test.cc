@@ -1,5 +1,5 @@
 // Mutants of small sources: what each rule changes, and what no rule touches.
-#include "traces/mutants.h"
+#include "traces/lottery/bugs/mutants.h"
 
 #include <gtest/gtest.h>
 

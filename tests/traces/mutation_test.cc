@@ -9,7 +9,7 @@
 #include "tests/faults/mutate.h"
 #include "tests/traces/sample.h"
 #include "tests/traces/tokens.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

@@ -1,7 +1,7 @@
 // The scenario `outcomes`, in which only the properties about money and tickets judge.
 #include <gtest/gtest.h>
 
-#include "properties/oracle.h"
+#include "properties/lottery/oracle.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/run_options.h"
 #include "traces/lottery/trace_of.h"

@@ -1,5 +1,5 @@
 // The reader of traces: exact, and one line that names file and member for whatever is wrong.
-#include "traces/reader.h"
+#include "properties/engine/trace/reader.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "traces/recipe_difference.h"
+#include "traces/terminal/recipe_difference.h"
 
 #include <gtest/gtest.h>
 

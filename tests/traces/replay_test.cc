@@ -5,11 +5,11 @@
 #include <filesystem>
 #include <sstream>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/commands/words.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

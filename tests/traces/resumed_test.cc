@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "faults/nemesis.h"
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "tests/traces/sample.h"
+#include "traces/causes/experiments.h"
 #include "traces/lottery/lottery_system.h"
-#include "traces/shrink/driver/experiments.h"
 
 namespace traces_test {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "properties/universe/game_json.h"
-#include "properties/universe/scenario.h"
-#include "properties/universe/workload.h"
-#include "traces/reader.h"
+#include "properties/lottery/game_json.h"
+#include "properties/lottery/universe/scenario.h"
+#include "properties/lottery/universe/workload.h"
+#include "properties/engine/trace/reader.h"
 
 namespace traces_test {
 

@@ -7,11 +7,11 @@
 #include <map>
 #include <set>
 
+#include "properties/engine/search/aimed/aims.h"
+#include "properties/engine/search/aimed/planner.h"
 #include "system/probe/threshold.h"
 #include "tests/traces/program.h"
 #include "traces/lottery/aim/targets.h"
-#include "traces/search/aimed/aims.h"
-#include "traces/search/aimed/planner.h"
 
 namespace scenes_test {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "faults/fault.h"
 #include "tests/traces/sample.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

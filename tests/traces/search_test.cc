@@ -5,10 +5,10 @@
 #include <fstream>
 #include <sstream>
 
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/runs/queue.h"
 #include "tests/traces/program.h"
 #include "traces/lottery/lottery_system.h"
-#include "traces/runs/queue.h"
-#include "traces/terminal/machine.h"
 
 namespace cli_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <cstdlib>
 
-#include "traces/terminal/this_program.h"
+#include "properties/engine/processes/this_program.h"
 
 namespace {
 

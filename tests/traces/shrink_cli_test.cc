@@ -6,8 +6,8 @@
 
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/shrink/shrink.h"
-#include "traces/writer.h"
+#include "properties/engine/shrink/shrink.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

@@ -1,5 +1,5 @@
 // The passes of a shrink, on predicates in place of universes.
-#include "traces/shrink/shrink.h"
+#include "properties/engine/shrink/shrink.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <set>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "tests/traces/sample.h"
 #include "traces/lottery/witness/simplifier.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {

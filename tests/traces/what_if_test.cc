@@ -3,7 +3,7 @@
 
 #include "faults/input.h"
 #include "tests/traces/lossy.h"
-#include "traces/runs/rerun.h"
+#include "traces/causes/rerun.h"
 
 namespace cli_test {
 namespace {

@@ -1,5 +1,5 @@
 // What traces look like as files, and how they get there.
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 #include <gtest/gtest.h>
 

@@ -8,8 +8,8 @@
 #include "faults/input.h"
 #include "properties/linearizability/input_error.h"
 #include "traces/cli/command.h"
-#include "traces/commands/words.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
+#include "system/text/text.h"
 
 namespace cli {
 namespace {

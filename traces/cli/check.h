@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "properties/linearizability/judge.h"
+#include "properties/linearizability/files/judge.h"
 
 namespace cli {
 

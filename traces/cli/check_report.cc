@@ -4,7 +4,7 @@
 #include "faults/input.h"
 #include "traces/cli/check.h"
 #include "traces/version.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace cli {
 namespace {

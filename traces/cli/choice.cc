@@ -5,12 +5,12 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "system/text/text.h"
 #include "traces/commands/prove/plan.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/origin.h"
 #include "traces/compose/project/loader.h"
 #include "traces/fuzz/campaign_file.h"
-#include "traces/text.h"
 #include "traces/trial/engine/printing.h"
 #include "traces/version.h"
 

@@ -1,7 +1,7 @@
 // `drawproof config`: what the simulation reads from Compose files.
+#include "system/text/text.h"
 #include "traces/cli/command.h"
 #include "traces/compose/project/printed_model.h"
-#include "traces/text.h"
 
 #include <CLI/CLI.hpp>
 

@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "faults/descriptions.h"
+#include "system/text/text.h"
 #include "traces/terminal/markdown.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {

@@ -7,13 +7,13 @@
 #include <chrono>
 #include <filesystem>
 
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/cli/command.h"
-#include "traces/commands/words.h"
 #include "traces/compose/init/own_file.h"
 #include "traces/compose/init/schema_files.h"
 #include "traces/compose/project/loader.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
 
 namespace cli {
 namespace {

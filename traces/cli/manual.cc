@@ -7,10 +7,10 @@
 #include <span>
 #include <sstream>
 
+#include "system/text/text.h"
 #include "traces/cli/command.h"
 #include "traces/cli/faults_page.h"
 #include "traces/terminal/markdown.h"
-#include "traces/text.h"
 #include "traces/version.h"
 
 namespace cli {

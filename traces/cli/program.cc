@@ -8,7 +8,7 @@
 #include "system/bank/command/command.h"
 #include "traces/cli/command.h"
 #include "traces/commands/prove/order_options.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 #include "traces/version.h"
 
 namespace {

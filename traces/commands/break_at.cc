@@ -5,7 +5,7 @@
 
 #include "faults/input.h"
 #include "system/input/options.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace commands {
 namespace {

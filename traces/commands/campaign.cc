@@ -9,7 +9,7 @@
 #include "traces/commands/systems.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/merge.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace commands {
 namespace {

@@ -10,16 +10,16 @@
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/coverage_chart.h"
 #include "traces/commands/review.h"
-#include "traces/commands/system_words.h"
+#include "traces/terminal/system_words.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/words.h"
+#include "traces/terminal/words.h"
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/notes.h"
-#include "traces/search/aimed/coverage.h"
-#include "traces/terminal/machine.h"
-#include "traces/text.h"
+#include "properties/engine/observed/coverage.h"
+#include "properties/engine/processes/machine.h"
+#include "system/text/text.h"
 #include "traces/view/page.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace commands {
 namespace {

@@ -3,12 +3,12 @@
 #include <filesystem>
 
 #include "traces/commands/fuzz_options.h"
-#include "traces/commands/system_words.h"
+#include "traces/terminal/system_words.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/words.h"
+#include "traces/terminal/words.h"
 #include "traces/fuzz/kinship.h"
-#include "traces/terminal/this_program.h"
-#include "traces/text.h"
+#include "properties/engine/processes/this_program.h"
+#include "system/text/text.h"
 
 namespace commands {
 namespace {

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <string>
 
+#include "properties/engine/runs/system.h"
 #include "traces/fuzz/reports.h"
-#include "traces/runs/system.h"
 
 namespace commands {
 

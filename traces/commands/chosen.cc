@@ -4,11 +4,11 @@
 #include <sstream>
 
 #include "faults/nearest.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/interrupt.h"
+#include "system/text/text.h"
 #include "traces/commands/systems.h"
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/terminal/printed.h"
-#include "traces/text.h"
 
 namespace commands {
 namespace {

@@ -4,7 +4,7 @@
 #include <array>
 #include <map>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace commands {
 namespace {

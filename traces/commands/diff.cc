@@ -1,10 +1,10 @@
 // `diff` compares two traces and finds the first event at which their runs differ.
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/runs/divergence.h"
+#include "system/text/text.h"
+#include "traces/causes/rerun.h"
 #include "traces/commands/systems.h"
-#include "traces/runs/divergence.h"
-#include "traces/runs/rerun.h"
 #include "traces/terminal/difference.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/text.h"
 
 #include <CLI/CLI.hpp>
 

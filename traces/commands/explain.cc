@@ -3,23 +3,23 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
-#include "traces/commands/explanation.h"
-#include "traces/commands/own_files.h"
-#include "traces/commands/system_words.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
+#include "traces/causes/experiments.h"
+#include "traces/causes/explanation.h"
+#include "traces/causes/passing_run.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/trace_files.h"
-#include "traces/commands/words.h"
-#include "traces/explain/passing_run.h"
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/search/stored/known_findings.h"
-#include "traces/search/stored/stored_traces.h"
-#include "traces/shrink/driver/experiments.h"
+#include "traces/findings/known_findings.h"
+#include "traces/findings/own_files.h"
+#include "traces/findings/stored_traces.h"
+#include "traces/findings/trace_files.h"
 #include "traces/story/slice.h"
 #include "traces/terminal/colour.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

@@ -4,8 +4,8 @@
 #include <charconv>
 #include <cmath>
 
-#include "traces/commands/words.h"
-#include "traces/text.h"
+#include "system/text/text.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 
 namespace commands {
 

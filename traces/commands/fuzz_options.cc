@@ -1,13 +1,13 @@
 #include "traces/commands/fuzz_options.h"
 
-#include "traces/commands/own_files.h"
-#include "traces/commands/system_words.h"
-#include "traces/commands/words.h"
-#include "traces/fuzz/duration.h"
-#include "traces/terminal/machine.h"
-#include "traces/terminal/this_program.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/processes/this_program.h"
+#include "properties/engine/trace/writer.h"
+#include "system/input/duration.h"
+#include "system/text/text.h"
+#include "traces/findings/own_files.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 void FuzzOptions::continue_with(const fuzz::Resumable& campaign) {

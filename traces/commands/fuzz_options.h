@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "traces/commands/budget.h"
-#include "traces/runs/system.h"
+#include "traces/causes/budget.h"
+#include "properties/engine/runs/system.h"
 #include "traces/fuzz/fuzzer.h"
 
 namespace commands {

@@ -3,20 +3,20 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
+#include "traces/causes/rerun.h"
 #include "traces/commands/break_at.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/fault_words.h"
-#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/words.h"
-#include "traces/json_text.h"
-#include "traces/runs/rerun.h"
-#include "traces/search/stored/retry.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
+#include "traces/findings/retry.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

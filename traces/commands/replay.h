@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/words.h"
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
+#include "traces/terminal/words.h"
 
 namespace CLI {
 class App;

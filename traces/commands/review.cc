@@ -4,14 +4,14 @@
 #include <filesystem>
 #include <list>
 
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/runs/exit_code.h"
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/explain.h"
-#include "traces/commands/system_words.h"
-#include "traces/commands/words.h"
-#include "traces/terminal/exit_code.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
 #include "traces/terminal/progress.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

@@ -10,7 +10,7 @@
 #include <map>
 #include <string>
 
-#include "traces/search/stored/known_findings.h"
+#include "traces/findings/known_findings.h"
 
 namespace commands {
 

@@ -1,14 +1,14 @@
 #include "traces/commands/shrink.h"
 
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/commands/explain.h"
-#include "traces/commands/own_files.h"
-#include "traces/commands/system_words.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/words.h"
-#include "traces/terminal/interrupt.h"
+#include "traces/findings/own_files.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // Makes the recipe of a failing trace small, for the command `shrink` and for others.
 #pragma once
 
-#include "traces/shrink/driver/make_small.h"
+#include "traces/causes/make_small.h"
 
 namespace commands {
 

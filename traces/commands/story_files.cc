@@ -2,20 +2,20 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
-#include "traces/commands/explanation.h"
-#include "traces/commands/own_files.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
+#include "traces/causes/experiments.h"
+#include "traces/causes/explanation.h"
+#include "traces/causes/futures.h"
+#include "traces/causes/passing_run.h"
+#include "traces/causes/rerun.h"
 #include "traces/commands/systems.h"
-#include "traces/commands/words.h"
-#include "traces/explain/futures.h"
-#include "traces/explain/passing_run.h"
 #include "traces/exports/formats.h"
 #include "traces/exports/shiviz.h"
-#include "traces/runs/rerun.h"
-#include "traces/shrink/driver/experiments.h"
+#include "traces/findings/own_files.h"
 #include "traces/story/window.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 #include "traces/view/page.h"
-#include "traces/writer.h"
 
 namespace commands {
 namespace {

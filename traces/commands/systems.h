@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/proving.h"
 #include "traces/commands/replay.h"
-#include "traces/commands/words.h"
-#include "traces/runs/system.h"
-#include "traces/search/proving.h"
-#include "traces/terminal/exit_code.h"
+#include "traces/terminal/words.h"
 
 namespace CLI {
 class Option;

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "properties/engine/trace/trace.h"
 #include "traces/story/call_rows.h"
-#include "traces/trace.h"
 #include "traces/trial/bank.h"
 
 namespace compose {

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "traces/blind_spot.h"
+#include "properties/engine/trace/blind_spot.h"
 #include "traces/compose/checks/bank_records.h"
 #include "traces/compose/project/project.h"
 #include "traces/trial/run.h"

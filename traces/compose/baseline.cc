@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/snapshot_memory.h"
+#include "properties/engine/runs/quota_names.h"
 #include "system/input/options.h"
-#include "traces/fuzz/quota_names.h"
-#include "traces/json_text.h"
-#include "traces/plain_text.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/terminal/snapshot_memory.h"
-#include "traces/text.h"
+#include "system/text/json_text.h"
+#include "system/text/plain_text.h"
+#include "system/text/text.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/playing.h"

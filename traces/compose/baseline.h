@@ -2,9 +2,9 @@
 // project checks, and whether it starts at all. Its start-up is that of the first block of seeds.
 #pragma once
 
+#include "properties/engine/runs/evidence.h"
+#include "properties/engine/runs/task.h"
 #include "traces/compose/scene.h"
-#include "traces/fuzz/evidence.h"
-#include "traces/runs/task.h"
 #include "traces/trial/engine/setup.h"
 
 namespace compose {

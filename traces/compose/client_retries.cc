@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "traces/search/aimed/actions.h"
-#include "traces/text.h"
+#include "properties/engine/search/aimed/actions.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

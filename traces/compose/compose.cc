@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "traces/commands/words.h"
+#include "properties/engine/processes/snapshot.h"
+#include "properties/engine/processes/snapshot_memory.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
 #include "traces/compose/own_output.h"
 #include "traces/compose/places.h"
 #include "traces/compose/project/date.h"
 #include "traces/compose/targets.h"
-#include "traces/json_text.h"
-#include "traces/runs/processes/snapshot.h"
-#include "traces/terminal/snapshot_memory.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/fault_plan.h"
-#include "traces/writer.h"
 
 namespace compose {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/this_program.h"
 #include "traces/compose/files.h"
 #include "traces/compose/project/secrets.h"
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/terminal/this_program.h"
 #include "traces/trial/bank.h"
 
 namespace compose {

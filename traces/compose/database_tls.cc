@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "traces/calls/decoder.h"
+#include "simnet/calls/decoder.h"
 
 namespace compose {
 namespace {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 #include "traces/compose/replica.h"
 
 namespace compose {

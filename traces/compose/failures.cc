@@ -4,10 +4,10 @@
 #include <array>
 #include <set>
 
-#include "traces/calls/bytes.h"
+#include "properties/engine/runs/signature.h"
+#include "simnet/calls/bytes.h"
+#include "system/text/text.h"
 #include "traces/compose/project/date.h"
-#include "traces/fuzz/signature.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

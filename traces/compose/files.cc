@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "properties/engine/trace/writer.h"
 #include "simnet/digest.h"
 #include "traces/compose/project/secrets.h"
-#include "traces/writer.h"
 
 namespace compose {
 namespace {

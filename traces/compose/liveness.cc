@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/compose/failures.h"
-#include "traces/text.h"
 
 namespace compose {
 

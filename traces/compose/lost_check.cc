@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "properties/rows/subject.h"
+#include "system/text/plain_text.h"
 #include "traces/compose/checks/serial_check.h"
 #include "traces/compose/compose.h"
-#include "traces/plain_text.h"
-#include "traces/rows/subject.h"
 #include "traces/trial/bank.h"
 
 namespace compose {

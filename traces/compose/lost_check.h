@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "properties/engine/trace/trace.h"
 #include "traces/compose/project/project.h"
-#include "traces/trace.h"
 
 namespace compose {
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "traces/blind_spot.h"
+#include "properties/engine/trace/blind_spot.h"
 #include "traces/compose/database_tls.h"
 #include "traces/trial/run.h"
 

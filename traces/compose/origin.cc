@@ -2,9 +2,9 @@
 
 #include <filesystem>
 
+#include "system/text/text.h"
 #include "traces/compose/compose.h"
 #include "traces/fuzz/campaign_file.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

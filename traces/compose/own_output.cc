@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "traces/commands/own_files.h"
-#include "traces/commands/trace_files.h"
+#include "traces/findings/own_files.h"
+#include "traces/findings/trace_files.h"
 
 namespace compose {
 namespace {

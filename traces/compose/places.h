@@ -1,9 +1,9 @@
 // Where reports for CI place a finding: at the assertion that has failed, or at its service.
 #pragma once
 
+#include "properties/engine/runs/description.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/compose/project/project.h"
-#include "traces/runs/description.h"
-#include "traces/trace.h"
 
 namespace compose {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 

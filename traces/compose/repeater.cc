@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "traces/calls/decoder.h"
+#include "simnet/calls/decoder.h"
 #include "traces/compose/checks/deliveries.h"
 
 namespace compose {

@@ -8,8 +8,8 @@
 #include <functional>
 #include <memory>
 
+#include "simnet/calls/call.h"
 #include "simnet/guests/repeating_tunnel.h"
-#include "traces/calls/call.h"
 
 namespace compose {
 

@@ -2,11 +2,11 @@
 
 #include <sstream>
 
+#include "properties/engine/runs/finding.h"
+#include "properties/engine/trace/writer.h"
 #include "properties/linearizability/input_error.h"
-#include "traces/fuzz/finding.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

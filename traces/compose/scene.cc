@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "properties/engine/trace/writer.h"
+#include "properties/rows/subject.h"
+#include "system/text/text.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/failures.h"
 #include "traces/compose/files.h"
@@ -12,9 +15,6 @@
 #include "traces/compose/side_process.h"
 #include "traces/compose/unseen.h"
 #include "traces/compose/workload.h"
-#include "traces/rows/subject.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace compose {
 namespace {

@@ -1,8 +1,8 @@
 #include "traces/compose/side_process.h"
 
+#include "properties/engine/runs/finding.h"
+#include "system/text/text.h"
 #include "traces/compose/failures.h"
-#include "traces/fuzz/finding.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

@@ -1,9 +1,9 @@
 #include "traces/compose/system.h"
 
+#include "properties/rows/subject.h"
 #include "traces/compose/checks/checks.h"
 #include "traces/compose/compose.h"
 #include "traces/compose/targets.h"
-#include "traces/rows/subject.h"
 #include "traces/story/retold.h"
 #include "traces/trial/engine/fault_space.h"
 #include "traces/trial/engine/program_scene.h"

@@ -1,10 +1,10 @@
 // What the aimed search may strike in a project.
 #pragma once
 
+#include "properties/engine/observed/targets.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/compose/observed.h"
 #include "traces/compose/project/project.h"
-#include "traces/search/aimed/targets.h"
-#include "traces/trace.h"
 
 namespace compose {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "simnet/containers/tls/authority.h"
 #include "system/input/options.h"
 #include "traces/compose/project/service_files.h"
-#include "traces/tls/authority.h"
 
 namespace compose {
 namespace {

@@ -3,8 +3,8 @@
 // authority appended to each bundle of certificates.
 #pragma once
 
+#include "simnet/containers/tls/terminator.h"
 #include "traces/compose/project/project.h"
-#include "traces/tls/terminator.h"
 
 namespace compose {
 

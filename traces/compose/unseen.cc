@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "traces/commands/fault_spots.h"
-#include "traces/trace.h"
+#include "properties/engine/search/faults/fault_spots.h"
+#include "properties/engine/trace/trace.h"
 
 namespace compose {
 

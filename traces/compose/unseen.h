@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "traces/blind_spot.h"
-#include "traces/calls/call.h"
+#include "properties/engine/trace/blind_spot.h"
+#include "simnet/calls/call.h"
 #include "traces/compose/replica.h"
 #include "traces/trial/run.h"
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <map>
 
-#include "traces/calls/sql_effects.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "simnet/calls/sql_effects.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/blind_spot.h"
+#include "properties/engine/trace/blind_spot.h"
 #include "traces/compose/checks/checks.h"
 #include "traces/compose/replica.h"
 

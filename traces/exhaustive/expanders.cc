@@ -9,8 +9,8 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "properties/engine/processes/apart.h"
 #include "traces/exhaustive/records.h"
-#include "traces/runs/processes/apart.h"
 
 namespace exhaustive {
 namespace {

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "properties/engine/processes/channel.h"
 #include "properties/model/model.h"
-#include "traces/runs/processes/channel.h"
 
 namespace exhaustive {
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/explain/call_words.h"
 #include "traces/explain/disturbed.h"
 #include "traces/explain/short_text.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
 
 namespace run_diff {
 namespace {

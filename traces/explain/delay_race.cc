@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "traces/explain/race_rows.h"
+#include "properties/engine/observed/race_rows.h"
+#include "system/text/text.h"
 #include "traces/explain/rivals.h"
-#include "traces/text.h"
 
 namespace trial {
 namespace {

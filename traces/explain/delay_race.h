@@ -1,8 +1,8 @@
 // The race that the delays of a run have brought about, for its explanation.
 #pragma once
 
-#include "traces/search/aimed/watch.h"
-#include "traces/story/race.h"
+#include "properties/engine/observed/race.h"
+#include "properties/engine/search/aimed/watch.h"
 
 namespace trial {
 

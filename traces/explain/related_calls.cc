@@ -5,8 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include "properties/rows/words.h"
 #include "traces/explain/stale_reads.h"
-#include "traces/rows/words.h"
 
 namespace run_diff {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/search/aimed/flows.h"
+#include "properties/engine/search/aimed/flows.h"
 
 namespace aim {
 namespace {

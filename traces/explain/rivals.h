@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "traces/calls/footprints.h"
+#include "simnet/calls/footprints.h"
 
 namespace aim {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "traces/calls/bytes.h"
-#include "traces/plain_text.h"
-#include "traces/redactor.h"
-#include "traces/rows/clients.h"
+#include "properties/rows/clients.h"
+#include "simnet/calls/bytes.h"
+#include "system/text/plain_text.h"
+#include "system/text/redactor.h"
 
 namespace run_diff {
 namespace {

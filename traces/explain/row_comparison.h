@@ -4,10 +4,10 @@
 #include <optional>
 #include <vector>
 
+#include "properties/rows/subject.h"
+#include "properties/rows/words.h"
 #include "traces/explain/comparison.h"
 #include "traces/explain/row_effects.h"
-#include "traces/rows/subject.h"
-#include "traces/rows/words.h"
 
 namespace run_diff {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "traces/calls/bytes.h"
-#include "traces/calls/sql_rows.h"
-#include "traces/rows/clients.h"
-#include "traces/text.h"
+#include "properties/rows/clients.h"
+#include "simnet/calls/bytes.h"
+#include "simnet/calls/sql_rows.h"
+#include "system/text/text.h"
 
 namespace run_diff {
 namespace {

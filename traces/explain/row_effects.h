@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "properties/rows/history.h"
+#include "properties/rows/renaming.h"
 #include "traces/explain/run.h"
-#include "traces/rows/history.h"
-#include "traces/rows/renaming.h"
 
 namespace run_diff {
 

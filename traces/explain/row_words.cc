@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
+#include "properties/rows/clients.h"
+#include "system/text/text.h"
 #include "traces/explain/outside_writes.h"
 #include "traces/explain/short_text.h"
-#include "traces/rows/clients.h"
-#include "traces/text.h"
 
 namespace run_diff {
 namespace {

@@ -4,9 +4,9 @@
 #include <cctype>
 #include <vector>
 
-#include "traces/calls/sql_tokens.h"
-#include "traces/json_text.h"
-#include "traces/plain_text.h"
+#include "simnet/calls/sql_tokens.h"
+#include "system/text/json_text.h"
+#include "system/text/plain_text.h"
 
 namespace run_diff {
 namespace {

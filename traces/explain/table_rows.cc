@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "system/text/text.h"
 #include "traces/story/in_order.h"
 #include "traces/story/subject.h"
-#include "traces/text.h"
 
 namespace run_diff {
 namespace {

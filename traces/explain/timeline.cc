@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/explain/chosen_rows.h"
 #include "traces/explain/disturbed.h"
 #include "traces/explain/log_choice.h"
@@ -10,11 +12,9 @@
 #include "traces/explain/row_words.h"
 #include "traces/explain/short_text.h"
 #include "traces/explain/table_rows.h"
-#include "traces/json_text.h"
 #include "traces/story/in_order.h"
 #include "traces/story/slice.h"
 #include "traces/story/words.h"
-#include "traces/text.h"
 
 namespace run_diff {
 namespace {

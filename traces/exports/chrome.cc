@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "faults/input.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 
 namespace exports {
 namespace {

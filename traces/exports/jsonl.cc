@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace exports {
 namespace {

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <vector>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace exports {
 namespace {

@@ -1,6 +1,6 @@
 #include "traces/fuzz/reports.h"
-#include "traces/plain_text.h"
-#include "traces/text.h"
+#include "system/text/plain_text.h"
+#include "system/text/text.h"
 
 namespace fuzz {
 

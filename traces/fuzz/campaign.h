@@ -14,8 +14,8 @@
 
 #include "traces/fuzz/campaign_file.h"
 #include "traces/fuzz/corpus_tables.h"
-#include "traces/fuzz/evidence.h"
-#include "traces/fuzz/finding.h"
+#include "properties/engine/runs/evidence.h"
+#include "properties/engine/runs/finding.h"
 
 namespace fuzz {
 

@@ -7,8 +7,8 @@
 #include "system/input/exit_code.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
-#include "traces/fuzz/quota_names.h"
-#include "traces/search/aimed/coverage.h"
+#include "properties/engine/runs/quota_names.h"
+#include "properties/engine/observed/coverage.h"
 
 namespace fuzz {
 namespace {

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "traces/fuzz/corpus_tables.h"
-#include "traces/fuzz/evidence.h"
-#include "traces/fuzz/finding.h"
+#include "properties/engine/runs/evidence.h"
+#include "properties/engine/runs/finding.h"
 #include "traces/fuzz/sqlite.h"
 
 namespace fuzz {

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "properties/engine/search/seeds/corpus.h"
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
-#include "traces/search/seeds/corpus.h"
 
 namespace fuzz {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "traces/fuzz/evidence.h"
+#include "properties/engine/runs/evidence.h"
 #include "traces/fuzz/rows.h"
 
 namespace fuzz {

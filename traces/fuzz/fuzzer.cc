@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/search/aimed/rounds.h"
+#include "properties/engine/search/aimed/rounds.h"
 
 namespace fuzz {
 namespace {

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "traces/fuzz/campaign.h"
-#include "traces/runs/done.h"
-#include "traces/runs/system.h"
-#include "traces/search/seeds/guide.h"
-#include "traces/search/seeds/schedule.h"
+#include "properties/engine/runs/done.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/seeds/guide.h"
+#include "properties/engine/search/seeds/schedule.h"
 
 namespace aim {
 struct Coverage;

@@ -1,6 +1,6 @@
 #include "traces/fuzz/reports.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "system/text/text.h"
+#include "properties/engine/trace/writer.h"
 
 namespace fuzz {
 namespace {

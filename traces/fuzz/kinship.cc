@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "system/text/text.h"
 #include "traces/fuzz/reports.h"
-#include "traces/text.h"
 
 namespace fuzz {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <sstream>
 
+#include "system/text/text.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/rows.h"
-#include "traces/text.h"
 
 namespace fuzz {
 namespace {

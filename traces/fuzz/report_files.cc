@@ -1,8 +1,8 @@
 #include <fstream>
 
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/fuzz/reports.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace fuzz {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "traces/fuzz/campaign_view.h"
-#include "traces/runs/description.h"
+#include "properties/engine/runs/description.h"
 
 namespace fuzz {
 

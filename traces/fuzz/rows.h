@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "traces/fuzz/finding.h"
+#include "properties/engine/runs/finding.h"
 #include "traces/fuzz/sqlite.h"
 
 namespace fuzz {

@@ -1,6 +1,6 @@
 #include "simnet/digest.h"
 #include "traces/fuzz/reports.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace fuzz {
 namespace {

@@ -1,10 +1,10 @@
 // Whatever users have written stands in code spans and code blocks, where Markdown has no syntax.
 #include <algorithm>
 
+#include "properties/engine/observed/coverage.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/fuzz/reports.h"
-#include "traces/search/aimed/coverage.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace fuzz {
 namespace {

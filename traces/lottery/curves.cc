@@ -4,7 +4,7 @@
 #include <array>
 #include <chrono>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace cli {
 namespace {

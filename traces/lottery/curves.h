@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "traces/story/story.h"
 
 namespace cli {

@@ -3,10 +3,10 @@
 #include <set>
 
 #include "faults/input.h"
-#include "properties/reference/games.h"
-#include "properties/reference/results.h"
+#include "properties/lottery/reference/games.h"
+#include "properties/lottery/reference/results.h"
 #include "system/rpc/codec.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/draws/draw_record.h"
+#include "properties/lottery/draws/draw_record.h"
 
 namespace cli {
 

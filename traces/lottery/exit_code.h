@@ -1,8 +1,8 @@
 // The exit codes of the program.
 #pragma once
 
-#include "properties/universe/universe.h"
-#include "traces/terminal/exit_code.h"
+#include "properties/lottery/universe/universe.h"
+#include "properties/engine/runs/exit_code.h"
 
 namespace cli {
 

@@ -1,15 +1,15 @@
 #include "traces/lottery/lottery_system.h"
 
-#include "properties/oracle.h"
-#include "properties/universe/probes.h"
-#include "traces/json_text.h"
+#include "properties/engine/runs/seed_job.h"
+#include "properties/lottery/oracle.h"
+#include "properties/lottery/universe/probes.h"
+#include "system/text/json_text.h"
 #include "traces/lottery/story_of.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/lottery/universes.h"
 #include "traces/lottery/waits.h"
 #include "traces/lottery/witness/narration.h"
 #include "traces/lottery/witness/simplifier.h"
-#include "traces/runs/seed_job.h"
 #include "traces/version.h"
 
 namespace cli {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "properties/engine/processes/interrupt.h"
 #include "traces/lottery/aim/call_watch.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 
 namespace cli {

@@ -5,9 +5,9 @@
 #include <functional>
 #include <vector>
 
-#include "properties/universe/recipe.h"
-#include "properties/universe/universe.h"
-#include "traces/search/aimed/targets.h"
+#include "properties/engine/observed/targets.h"
+#include "properties/lottery/universe/recipe.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace cli {
 

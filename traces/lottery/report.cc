@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "properties/catalogue.h"
-#include "properties/reference/games.h"
-#include "properties/evidence/repeats.h"
+#include "properties/lottery/evidence/catalogue.h"
+#include "properties/lottery/reference/games.h"
+#include "properties/lottery/evidence/repeats.h"
 #include "system/lottery/protocol/game.h"
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
 #include "traces/commands/replay.h"
-#include "traces/commands/system_words.h"
-#include "traces/conclusion.h"
+#include "traces/terminal/system_words.h"
+#include "properties/engine/trace/conclusion.h"
 #include "traces/lottery/curves.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/version.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
-#include "traces/trace.h"
+#include "system/text/text.h"
+#include "properties/engine/trace/trace.h"
 
 namespace cli {
 namespace {

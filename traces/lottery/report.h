@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "properties/universe/universe.h"
-#include "traces/conclusion.h"
+#include "properties/lottery/universe/universe.h"
+#include "properties/engine/trace/conclusion.h"
 #include "traces/lottery/run_options.h"
 
 namespace cli {

@@ -5,7 +5,7 @@
 #include "traces/lottery/report.h"
 #include "traces/lottery/trace_of.h"
 #include "traces/version.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace cli {
 namespace {

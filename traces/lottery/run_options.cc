@@ -1,8 +1,8 @@
 #include "traces/lottery/run_options.h"
 
-#include "properties/universe/mix/mix.h"
-#include "properties/universe/universe.h"
-#include "traces/text.h"
+#include "properties/lottery/universe/mix/mix.h"
+#include "properties/lottery/universe/universe.h"
+#include "system/text/text.h"
 
 namespace cli {
 

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "faults/plan.h"
-#include "properties/universe/scenario.h"
-#include "properties/universe/workload.h"
+#include "properties/lottery/universe/scenario.h"
+#include "properties/lottery/universe/workload.h"
 #include "simnet/tape.h"
 #include "traces/lottery/play.h"
-#include "traces/commands/words.h"
+#include "traces/terminal/words.h"
 
 namespace cli {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/runs/played.h"
+#include "properties/engine/runs/played.h"
 
 namespace cli {
 

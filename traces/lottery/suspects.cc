@@ -6,9 +6,9 @@
 
 #include "system/rpc/parse.h"
 #include "traces/lottery/story_of.h"
-#include "traces/runs/processes/workers.h"
+#include "properties/engine/processes/workers.h"
 #include "traces/story/retold.h"
-#include "traces/terminal/interrupt.h"
+#include "properties/engine/processes/interrupt.h"
 
 namespace cli {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "traces/lottery/bugs/planted.h"
+#include "traces/lottery/planted.h"
 #include "traces/version.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace cli {
 namespace {

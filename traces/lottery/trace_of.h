@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "traces/lottery/exit_code.h"
 #include "traces/lottery/run_options.h"
-#include "traces/compare.h"
-#include "traces/reader.h"
+#include "properties/engine/trace/compare.h"
+#include "properties/engine/trace/reader.h"
 
 namespace cli {
 

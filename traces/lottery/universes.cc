@@ -1,6 +1,6 @@
 #include "traces/lottery/universes.h"
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "simnet/sqlite_memory.h"
 #include "system/crypto/signer.h"
 #include "system/lottery/page/assets.h"
@@ -9,9 +9,9 @@
 #include "system/rpc/codec.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
-#include "traces/commands/fault_spots.h"
+#include "properties/engine/search/faults/fault_spots.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/runs/forks.h"
+#include "properties/engine/runs/forks.h"
 #include "traces/version.h"
 
 namespace cli {

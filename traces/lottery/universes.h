@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "properties/engine/runs/system.h"
 #include "traces/lottery/run_options.h"
-#include "traces/runs/system.h"
 
 namespace cli {
 

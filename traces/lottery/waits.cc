@@ -4,7 +4,7 @@
 #include <map>
 #include <tuple>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "properties/universe/standstill.h"
+#include "properties/lottery/universe/standstill.h"
 
 namespace cli {
 

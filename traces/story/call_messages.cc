@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "traces/calls/words.h"
-#include "traces/json_text.h"
-#include "traces/plain_text.h"
+#include "simnet/calls/words.h"
+#include "system/text/json_text.h"
+#include "system/text/plain_text.h"
 
 namespace story {
 namespace {

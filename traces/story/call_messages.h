@@ -2,7 +2,7 @@
 // At the end of the run, those that begin a request or an answer get the words of their calls.
 #pragma once
 
-#include "traces/redactor.h"
+#include "system/text/redactor.h"
 #include "traces/story/wire.h"
 
 namespace story {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "traces/calls/sql_effects.h"
-#include "traces/calls/words.h"
-#include "traces/json_text.h"
-#include "traces/percent.h"
-#include "traces/plain_text.h"
+#include "simnet/calls/sql_effects.h"
+#include "simnet/calls/words.h"
+#include "system/text/json_text.h"
+#include "system/text/percent.h"
+#include "system/text/plain_text.h"
 
 namespace story {
 namespace {

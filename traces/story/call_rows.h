@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "traces/blind_spot.h"
-#include "traces/calls/call.h"
+#include "properties/engine/trace/blind_spot.h"
+#include "simnet/calls/call.h"
 #include "traces/story/story.h"
 
 namespace story {

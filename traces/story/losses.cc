@@ -2,7 +2,7 @@
 
 #include <span>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace story {
 namespace {

@@ -1,7 +1,7 @@
 #include "traces/story/narration.h"
 
 #include "faults/input.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 #include "traces/story/story.h"
 
 namespace story {

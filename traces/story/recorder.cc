@@ -5,10 +5,10 @@
 
 #include "faults/plan.h"
 #include "traces/story/in_order.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 #include "traces/story/slice.h"
 #include "traces/story/struck_calls.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 
 namespace story {
 void Recorder::add_host(Host host) {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "faults/nemesis.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/story/story.h"
 #include "traces/story/words.h"
-#include "traces/trace.h"
 
 namespace story {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 #include "traces/story/steps.h"
 #include "traces/story/subject.h"
 

@@ -1,6 +1,6 @@
 // Finds what led to a violation. From all that happened before it, this selects the events and
 // messages that concern its subject (subject.h). Which faults led to it only other runs can
-// show (traces/shrink/causes.h).
+// show (properties/engine/shrink/causes.h).
 //
 // Limits: steps are selected by what they mention, not by what they caused. So some steps may be
 // irrelevant, and a relevant one that mentions nothing of the subject is missing. For a violation

@@ -23,7 +23,7 @@
 #include <vector>
 
 #include "traces/story/narration.h"
-#include "traces/story/race.h"
+#include "properties/engine/observed/race.h"
 
 namespace calls {
 struct Call;
@@ -242,7 +242,7 @@ struct Story {
   Narration narration = {};
   // One for each fault of the run, in their order. Null: it is not known which are needed.
   std::optional<std::vector<Cause>> causes = {};
-  // The requests and answers in `messages` (traces/calls, which is not installed). May be null.
+  // The requests and answers in `messages` (simnet/calls, which is not installed). May be null.
   std::shared_ptr<const std::vector<::calls::Call>> calls = {};
   // Of a run that has no faults, but delays that have put calls into a certain order.
   Race race = {};

@@ -1,7 +1,7 @@
 // The calls that faults with `at_call` have struck, in a story that has its calls.
 #pragma once
 
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 #include "traces/story/story.h"
 
 namespace story {

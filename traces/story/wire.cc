@@ -4,8 +4,8 @@
 #include <numeric>
 #include <utility>
 
-#include "traces/calls/log.h"
-#include "traces/trace.h"
+#include "simnet/calls/log.h"
+#include "properties/engine/trace/trace.h"
 
 namespace story {
 namespace {

@@ -1,7 +1,7 @@
 #include "traces/story/words.h"
 
 #include "faults/input.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 
 namespace story {
 namespace {

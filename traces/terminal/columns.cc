@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace terminal {
 namespace {

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "traces/story/race.h"
+#include "properties/engine/observed/race.h"
 
 namespace terminal {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "traces/compare.h"
-#include "traces/recipe_difference.h"
-#include "traces/text.h"
+#include "properties/engine/trace/compare.h"
+#include "system/text/text.h"
+#include "traces/terminal/recipe_difference.h"
 
 namespace terminal {
 namespace {

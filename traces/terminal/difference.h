@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 
 namespace terminal {
 

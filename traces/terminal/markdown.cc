@@ -1,6 +1,6 @@
 #include "traces/terminal/markdown.h"
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace terminal {
 

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <cstring>
 
-#include "traces/terminal/exit_code.h"
-#include "traces/text.h"
+#include "properties/engine/runs/exit_code.h"
+#include "system/text/text.h"
 
 namespace terminal {
 

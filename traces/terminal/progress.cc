@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace terminal {
 

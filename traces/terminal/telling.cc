@@ -1,9 +1,9 @@
 #include "traces/terminal/telling.h"
 
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace terminal {
 namespace {

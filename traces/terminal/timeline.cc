@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/terminal/colour.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace terminal {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

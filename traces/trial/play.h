@@ -7,12 +7,12 @@
 
 #include "faults/nemesis.h"
 #include "simnet/journal.h"
-#include "traces/compare.h"
-#include "traces/live_run.h"
-#include "traces/runs/branch.h"
-#include "traces/runs/coverage.h"
+#include "properties/engine/trace/compare.h"
+#include "properties/engine/trace/live_run.h"
+#include "properties/engine/runs/branch.h"
+#include "properties/engine/runs/coverage.h"
 #include "traces/story/story.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/trial/trial.h"
 
 namespace aim {

@@ -13,7 +13,7 @@
 
 namespace trial {
 
-// Returns the exit code (traces/terminal/exit_code.h).
+// Returns the exit code (properties/engine/runs/exit_code.h).
 int run_program(int count, char** arguments, const Trial& trial);
 
 using commands::Shown;

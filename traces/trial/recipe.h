@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "simnet/world.h"
-#include "traces/reader.h"
+#include "properties/engine/trace/reader.h"
 #include "traces/trial/trial.h"
 
 namespace trial {

@@ -4,10 +4,10 @@
 #include <ranges>
 #include <utility>
 
-#include "traces/fuzz/quota_names.h"
-#include "traces/plain_text.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "properties/engine/runs/quota_names.h"
+#include "system/text/plain_text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace trial {
 

@@ -13,7 +13,7 @@
 #include "faults/atlas.h"
 #include "faults/input.h"
 #include "simnet/world.h"
-#include "traces/redactor.h"
+#include "system/text/redactor.h"
 
 namespace guests {
 struct LockAttempt;

@@ -1,7 +1,7 @@
 // Runs a trial with many seeds, each in a process of its own, several at the same time.
 #pragma once
 
-#include "traces/search/seeds/sweep.h"
+#include "properties/engine/search/seeds/sweep.h"
 #include "traces/trial/play.h"
 #include "traces/trial/trial.h"
 

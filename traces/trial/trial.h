@@ -23,9 +23,9 @@
 #include "faults/input.h"
 #include "faults/plan.h"
 #include "simnet/random.h"
-#include "traces/blind_spot.h"
+#include "properties/engine/trace/blind_spot.h"
 #include "traces/story/story.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/trial/run.h"
 
 namespace guests {

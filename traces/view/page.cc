@@ -2,7 +2,7 @@
 
 #include "faults/input.h"
 #include "traces/story/words.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 #include "traces/view/assets.h"
 
 namespace view {

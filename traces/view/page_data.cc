@@ -6,8 +6,8 @@
 #include "faults/fault.h"
 #include "faults/input.h"
 #include "traces/story/gist.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/view/page.h"
 #include "traces/view/timeline_data.h"
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
+#include "system/text/text.h"
 #include "traces/explain/timeline.h"
 #include "traces/story/steps.h"
-#include "traces/text.h"
 
 namespace view {
 namespace {

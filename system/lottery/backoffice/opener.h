@@ -8,7 +8,7 @@
 #include <string>
 
 #include "system/env/task_group.h"
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/ledger/ledger_client.h"
 #include "system/traffic/callers.h"
 

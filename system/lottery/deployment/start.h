@@ -10,7 +10,7 @@
 
 #include "system/env/env.h"
 #include "system/lottery/app/screen.h"
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/beacon/beacon.h"
 #include "system/lottery/controller/fleet.h"
 #include "system/lottery/deployment/sites.h"

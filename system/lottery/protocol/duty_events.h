@@ -1,5 +1,5 @@
 // Events by which the properties see whether edges and workers do what they promise
-// (properties/evidence/before_faults.h).
+// (properties/lottery/evidence/before_faults.h).
 #pragma once
 
 #include <boost/describe.hpp>

@@ -32,7 +32,7 @@
 
 #include "system/crypto/signer.h"
 #include "system/lottery/accounts/registry.h"
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/protocol/correction_messages.h"
 #include "system/lottery/web/allowance.h"
 #include "system/lottery/web/forms.h"

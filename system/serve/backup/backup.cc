@@ -13,9 +13,9 @@
 #include "system/rpc/frame.h"
 #include "system/rpc/http.h"
 #include "system/rpc/parse.h"
-#include "system/serve/backup/backup_offer.h"
-#include "system/serve/backup/new_folder.h"
+#include "system/serve/backup_offer.h"
 #include "system/serve/currency.h"
+#include "system/serve/new_folder.h"
 #include "system/serve/payments.h"
 
 namespace serve {

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/schema.h"
 #include "system/rpc/codec.h"

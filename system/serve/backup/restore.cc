@@ -8,10 +8,10 @@
 #include "system/replica/log.h"
 #include "system/serve/backup/ancestry.h"
 #include "system/serve/backup/backup.h"
-#include "system/serve/backup/new_folder.h"
 #include "system/serve/backup/reconcile.h"
 #include "system/serve/backup/restore_report.h"
 #include "system/serve/currency.h"
+#include "system/serve/new_folder.h"
 #include "system/serve/origin.h"
 
 namespace serve {

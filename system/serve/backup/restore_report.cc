@@ -3,8 +3,8 @@
 #include "system/input/say.h"
 #include "system/lottery/protocol/money.h"
 #include "system/replica/log.h"
-#include "system/serve/backup/new_folder.h"
 #include "system/serve/currency.h"
+#include "system/serve/new_folder.h"
 #include "system/serve/words.h"
 
 namespace serve {

@@ -25,7 +25,7 @@
 #include "system/serve/commands/event_record.h"
 #include "system/serve/commands/payments_choice.h"
 #include "system/serve/commands/stop.h"
-#include "system/serve/house.h"
+#include "system/serve/house/house.h"
 #include "system/serve/inherited.h"
 #include "system/serve/machines.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/rpc/http.h"
 #include "system/script/script.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/ledger_call.h"
 

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <vector>
 
-#include "properties/oracle.h"
+#include "properties/lottery/oracle.h"
 #include "simnet/env/sim_env.h"
 #include "simnet/keep_memory.h"
 #include "system/env/async.h"

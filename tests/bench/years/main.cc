@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "system/lottery/auditor/manifest.h"
-#include "system/lottery/backoffice/calendar.h"
 #include "system/lottery/beacon/beacon_chain.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/protocol/draw_seed.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/messages.h"

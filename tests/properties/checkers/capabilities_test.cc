@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "properties/oracle.h"
-#include "properties/universe/shipped_scenarios.h"
+#include "properties/lottery/oracle.h"
+#include "properties/lottery/universe/shipped_scenarios.h"
 
 namespace properties {
 namespace {

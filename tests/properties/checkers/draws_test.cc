@@ -2,8 +2,8 @@
 // of paper: they hold for a whole season and notice what is spoilt.
 #include <gtest/gtest.h>
 
-#include "properties/draws/draw_record.h"
-#include "properties/reference/games.h"
+#include "properties/lottery/draws/draw_record.h"
+#include "properties/lottery/reference/games.h"
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/protocol.h"

@@ -1,9 +1,9 @@
 // S41: an excuse needs its fault, so universes without faults grant none.
-#include "properties/evidence/excuses.h"
+#include "properties/lottery/evidence/excuses.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "tests/properties/checkers/stage.h"
 
 namespace properties {

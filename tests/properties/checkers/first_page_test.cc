@@ -1,7 +1,7 @@
 // S73 on paper: what the first page must say about stopped sales.
 #include <gtest/gtest.h>
 
-#include "properties/monitors/site_requests.h"
+#include "properties/lottery/monitors/site_requests.h"
 #include "simnet/world.h"
 #include "tests/properties/checkers/stage.h"
 

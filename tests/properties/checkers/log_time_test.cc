@@ -1,5 +1,5 @@
 // S34: log time that jumps ahead of most clocks is noticed.
-#include "properties/replication/log_time.h"
+#include "properties/lottery/replication/log_time.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // S35 on a paper ledger. Balances that come from prizes are in draws_test.cc.
-#include "properties/pages/page_agreement.h"
+#include "properties/lottery/pages/page_agreement.h"
 
 #include "tests/properties/checkers/stage.h"
 

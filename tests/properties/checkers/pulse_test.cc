@@ -1,10 +1,10 @@
 // What users get, second by second, and the property that judges it.
-#include "properties/evidence/pulse.h"
+#include "properties/lottery/evidence/pulse.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/traffic/recovers.h"
-#include "properties/reference/reference.h"
+#include "properties/lottery/traffic/recovers.h"
+#include "properties/lottery/reference/reference.h"
 #include "system/lottery/protocol/events.h"
 
 namespace properties {

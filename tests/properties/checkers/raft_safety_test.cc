@@ -1,5 +1,5 @@
 // S20 told by hand.
-#include "properties/replication/raft_safety.h"
+#include "properties/lottery/replication/raft_safety.h"
 
 #include <gtest/gtest.h>
 

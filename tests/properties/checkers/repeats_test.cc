@@ -1,4 +1,4 @@
-#include "properties/evidence/repeats.h"
+#include "properties/lottery/evidence/repeats.h"
 
 #include <gtest/gtest.h>
 

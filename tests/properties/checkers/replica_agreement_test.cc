@@ -1,7 +1,7 @@
 // S10 and L3 with a second replica beside the paper ledger.
 #include <gtest/gtest.h>
 
-#include "properties/evidence/whole_comparisons.h"
+#include "properties/lottery/evidence/whole_comparisons.h"
 #include "tests/properties/checkers/stage.h"
 #include "tests/system/store/machine.h"
 

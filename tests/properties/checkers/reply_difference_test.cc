@@ -1,4 +1,4 @@
-#include "properties/evidence/reply_difference.h"
+#include "properties/lottery/evidence/reply_difference.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // S22 on paper: one edge and two or three servers.
-#include "properties/traffic/spreads_load.h"
+#include "properties/lottery/traffic/spreads_load.h"
 
 #include "tests/properties/checkers/stage.h"
 

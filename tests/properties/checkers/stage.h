@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "properties/oracle.h"
-#include "properties/evidence/table_rows.h"
+#include "properties/lottery/oracle.h"
+#include "properties/lottery/reference/table_rows.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/store/archive.h"
 #include "system/store/database.h"

@@ -4,7 +4,7 @@
 #include <ostream>
 #include <utility>
 
-#include "properties/replication/log_time.h"
+#include "properties/lottery/replication/log_time.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/events.h"
 

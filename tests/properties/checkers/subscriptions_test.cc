@@ -1,4 +1,4 @@
-#include "properties/monitors/subscriptions.h"
+#include "properties/lottery/monitors/subscriptions.h"
 
 #include <gtest/gtest.h>
 

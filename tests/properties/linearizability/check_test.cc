@@ -3,9 +3,9 @@
 
 #include <gtest/gtest.h>
 
-#include "properties/linearizability/edn.h"
+#include "properties/linearizability/files/edn.h"
 #include "properties/linearizability/input_error.h"
-#include "properties/linearizability/jsonl.h"
+#include "properties/linearizability/files/jsonl.h"
 #include "tests/faults/mutate.h"
 #include "tests/properties/linearizability/generator.h"
 

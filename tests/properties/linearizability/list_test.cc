@@ -5,7 +5,7 @@
 
 #include "properties/linearizability/check.h"
 #include "properties/linearizability/input_error.h"
-#include "properties/linearizability/jsonl.h"
+#include "properties/linearizability/files/jsonl.h"
 #include "properties/linearizability/list_check.h"
 #include "simnet/random.h"
 

@@ -1,9 +1,9 @@
 // Histories as text: what is read, and what is refused with file, line and field.
 #include <gtest/gtest.h>
 
-#include "properties/linearizability/edn.h"
+#include "properties/linearizability/files/edn.h"
 #include "properties/linearizability/input_error.h"
-#include "properties/linearizability/jsonl.h"
+#include "properties/linearizability/files/jsonl.h"
 
 namespace linearizability_test {
 namespace {

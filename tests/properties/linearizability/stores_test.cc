@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "properties/linearizability/judge.h"
+#include "properties/linearizability/files/judge.h"
 #include "simnet/random.h"
 
 namespace linearizability_test::stores {

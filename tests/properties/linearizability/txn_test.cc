@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <map>
 
+#include "properties/linearizability/files/judge.h"
 #include "properties/linearizability/input_error.h"
-#include "properties/linearizability/judge.h"
 #include "properties/linearizability/transactions/anomalies.h"
 #include "simnet/random.h"
 

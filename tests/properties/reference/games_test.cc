@@ -1,13 +1,13 @@
 // The games as the ledger and as the reference compute them: written apart, they agree on every
 // number, choice, tier and amount, whatever the game, the result and the pool.
-#include "properties/reference/games.h"
+#include "properties/lottery/reference/games.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
 
-#include "properties/reference/results.h"
+#include "properties/lottery/reference/results.h"
 #include "system/lottery/rules/games.h"
 #include "system/lottery/rules/prize_check.h"
 

@@ -1,9 +1,9 @@
-#include "properties/reference/jobs.h"
+#include "properties/lottery/reference/jobs.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/reference/outbox.h"
-#include "properties/reference/replies.h"
+#include "properties/lottery/reference/outbox.h"
+#include "properties/lottery/reference/replies.h"
 #include "system/rpc/codec.h"
 
 namespace properties {

@@ -1,5 +1,5 @@
 // The reference's rules, command by command, as the ledger's specification words them.
-#include "properties/reference/ledger.h"
+#include "properties/lottery/reference/ledger.h"
 
 #include <gtest/gtest.h>
 

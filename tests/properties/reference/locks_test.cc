@@ -1,8 +1,8 @@
-#include "properties/reference/locks.h"
+#include "properties/lottery/reference/locks.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/reference/replies.h"
+#include "properties/lottery/reference/replies.h"
 
 namespace properties {
 namespace {

@@ -1,4 +1,4 @@
-#include "properties/reference/results.h"
+#include "properties/lottery/reference/results.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
-#include "properties/reference/sessions.h"
+#include "properties/lottery/reference/sessions.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/reference/replies.h"
+#include "properties/lottery/reference/replies.h"
 
 namespace properties {
 namespace {

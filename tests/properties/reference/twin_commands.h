@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "properties/reference/ledger.h"
+#include "properties/lottery/reference/ledger.h"
 #include "system/lottery/protocol/messages.h"
 #include "tests/properties/reference/twin_conduct.h"
 #include "tests/properties/reference/twin_payments.h"

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <string>
 
-#include "properties/reference/ledger.h"
+#include "properties/lottery/reference/ledger.h"
 
 namespace properties {
 

@@ -8,9 +8,9 @@
 #include <random>
 #include <set>
 
-#include "properties/evidence/all_rows.h"
-#include "properties/evidence/book_comparison.h"
-#include "properties/reference/ledger.h"
+#include "properties/lottery/evidence/all_rows.h"
+#include "properties/lottery/evidence/book_comparison.h"
+#include "properties/lottery/reference/ledger.h"
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/protocol/refusals.h"
 #include "system/lottery/rules/ledger_state.h"

@@ -1,10 +1,10 @@
 // Holds what a universe costs to a budget. Counts are the same in every run of a seed, so a change
 // that makes universes dearer fails here, also on a noisy machine.
-#include "properties/universe/cost.h"
+#include "properties/lottery/universe/cost.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "system/rpc/codec.h"
 
 namespace properties {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace properties {
 namespace {

@@ -2,7 +2,7 @@
 // fault strikes, and what it strikes is the same every time.
 #include <gtest/gtest.h>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace properties {
 namespace {

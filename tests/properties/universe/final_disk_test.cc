@@ -1,5 +1,5 @@
 // The disk of a replica that stopped while it installed a snapshot is read as its next start would.
-#include "properties/universe/final_disk.h"
+#include "properties/lottery/universe/final_disk.h"
 
 #include <gtest/gtest.h>
 

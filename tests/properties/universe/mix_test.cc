@@ -1,8 +1,8 @@
-#include "properties/universe/mix/mix.h"
+#include "properties/lottery/universe/mix/mix.h"
 
 #include <gtest/gtest.h>
 
-#include "properties/universe/shipped_scenarios.h"
+#include "properties/lottery/universe/shipped_scenarios.h"
 
 namespace properties {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {

@@ -1,6 +1,6 @@
 // What a universe reached: counts that belong to it alone, names that are those of the
 // sources, and quotas.
-#include "properties/universe/probes.h"
+#include "properties/lottery/universe/probes.h"
 
 #include <gtest/gtest.h>
 
@@ -10,8 +10,8 @@
 #include <regex>
 #include <set>
 
-#include "properties/universe/command_counts.h"
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/command_counts.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace properties {
 namespace {

@@ -1,11 +1,11 @@
-#include "properties/universe/scenario.h"
+#include "properties/lottery/universe/scenario.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "properties/universe/universe.h"
-#include "properties/universe/workload.h"
+#include "properties/lottery/universe/universe.h"
+#include "properties/lottery/universe/workload.h"
 
 namespace properties {
 namespace {

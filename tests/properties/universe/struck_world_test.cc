@@ -1,5 +1,5 @@
 // What a universe knows of itself is derived from faults, and never less than what has happened.
-#include "properties/universe/struck_world.h"
+#include "properties/lottery/universe/struck_world.h"
 
 #include <gtest/gtest.h>
 

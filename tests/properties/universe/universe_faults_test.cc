@@ -2,7 +2,7 @@
 // does, and what it need not survive does harm, so that neither side of the atlas is idle.
 #include <gtest/gtest.h>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace properties {
 namespace {

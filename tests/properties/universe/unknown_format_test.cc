@@ -2,7 +2,7 @@
 // command that needs a later one. The website tells users so.
 #include <gtest/gtest.h>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "system/lottery/protocol/player_events.h"
 
 namespace properties {

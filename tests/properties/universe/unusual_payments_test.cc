@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 #include "system/lottery/protocol/payment_messages.h"
 
 namespace properties {

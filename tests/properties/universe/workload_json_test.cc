@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "properties/universe/workload.h"
+#include "properties/lottery/universe/workload.h"
 #include "tests/faults/mutate.h"
 
 namespace properties {

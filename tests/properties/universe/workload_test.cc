@@ -1,12 +1,12 @@
 // Workloads as they are drawn and run: nothing shifts when a user or an intent is taken away.
-#include "properties/universe/workload.h"
+#include "properties/lottery/universe/workload.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 #include <string>
 
-#include "properties/universe/universe.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace properties {
 namespace {

@@ -14,9 +14,9 @@
 #include <future>
 #include <sstream>
 
+#include "properties/engine/processes/apart.h"
 #include "simnet/guests/kernel/memory/instructions.h"
 #include "tests/simnet/guests/hosts.h"
-#include "traces/runs/processes/apart.h"
 
 namespace guests_test {
 namespace {

@@ -5,10 +5,10 @@
 #include <set>
 #include <sstream>
 
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/runs/exit_code.h"
 #include "simnet/guests/kernel/calls/calls.h"
 #include "tests/simnet/guests/hosts.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/terminal/exit_code.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"
 #include "traces/trial/play.h"

@@ -3,7 +3,7 @@
 #include <iostream>
 
 #include "properties/linearizability/check.h"
-#include "properties/linearizability/jsonl.h"
+#include "properties/linearizability/files/jsonl.h"
 #include "tests/simnet/programs/systems.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/program.h"

@@ -1,5 +1,5 @@
 // What simulated users leave behind in a real lottery is judged as a simulated run is.
-#include "properties/universe/audit.h"
+#include "properties/lottery/universe/audit.h"
 
 #include <gtest/gtest.h>
 

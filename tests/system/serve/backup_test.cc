@@ -6,7 +6,7 @@
 
 #include <future>
 
-#include "properties/universe/audit.h"
+#include "properties/lottery/universe/audit.h"
 #include "system/serve/backup/restore.h"
 #include "tests/system/serve/lotteries.h"
 #include "tests/system/serve/visitor.h"

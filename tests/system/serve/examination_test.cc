@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "properties/universe/audit.h"
+#include "properties/lottery/universe/audit.h"
 #include "tests/system/serve/lotteries.h"
 
 namespace serve {

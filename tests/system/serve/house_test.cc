@@ -1,5 +1,5 @@
 // The whole lottery on real sockets and files, and a visitor of its website.
-#include "system/serve/house.h"
+#include "system/serve/house/house.h"
 
 #include <gtest/gtest.h>
 

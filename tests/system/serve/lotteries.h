@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "system/serve/crowd.h"
-#include "system/serve/house.h"
+#include "system/serve/house/house.h"
 #include "tests/support/folder.h"
 #include "tests/system/serve/free_address.h"
 

@@ -7,7 +7,7 @@
 #include "system/lottery/protocol/entry_codec.h"
 #include "system/lottery/rules/ledger_state.h"
 #include "system/replica/log.h"
-#include "system/serve/backup/new_folder.h"
+#include "system/serve/new_folder.h"
 #include "system/store/database.h"
 #include "tests/support/folder.h"
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "properties/universe/audit.h"
+#include "properties/lottery/universe/audit.h"
 #include "system/rpc/codec.h"
 #include "system/store/database.h"
 #include "tests/support/folder.h"

@@ -13,7 +13,7 @@
 #include "system/env/async.h"
 #include "system/lottery/web/forms.h"
 #include "system/rpc/http.h"
-#include "system/serve/house.h"
+#include "system/serve/house/house.h"
 
 namespace serve {
 

@@ -1,11 +1,11 @@
 // What becomes of a guest's text before it is reported.
 #include <gtest/gtest.h>
 
-#include "traces/fuzz/signature.h"
-#include "traces/plain_text.h"
-#include "traces/redactor.h"
+#include "properties/engine/runs/signature.h"
+#include "properties/engine/trace/trace.h"
+#include "system/text/plain_text.h"
+#include "system/text/redactor.h"
 #include "traces/story/call_messages.h"
-#include "traces/trace.h"
 
 namespace guest_text_test {
 namespace {

@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
+#include "simnet/containers/images/image_name.h"
+#include "simnet/containers/images/store.h"
 #include "tests/support/folder.h"
 #include "tests/traces/compose/image_maker.h"
-#include "traces/images/image_name.h"
-#include "traces/images/store.h"
 
 namespace image_store_test {
 namespace {

@@ -5,12 +5,12 @@
 #include <csignal>
 #include <set>
 
+#include "properties/engine/processes/replays.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "tests/traces/compose/compose_command.h"
 #include "traces/compose/compose.h"
-#include "traces/runs/processes/replays.h"
-#include "traces/text.h"
 #include "traces/trial/play.h"
-#include "traces/writer.h"
 
 namespace compose_command_test {
 namespace {

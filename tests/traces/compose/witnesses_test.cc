@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "faults/plan.h"
+#include "properties/engine/search/aimed/actions.h"
+#include "properties/engine/search/aimed/aims.h"
+#include "properties/engine/search/aimed/races.h"
 #include "system/input/input.h"
 #include "tests/traces/program.h"
-#include "traces/search/aimed/actions.h"
-#include "traces/search/aimed/aims.h"
-#include "traces/search/aimed/races.h"
 
 namespace witnesses_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "traces/runs/branch.h"
+#include "properties/engine/runs/branch.h"
 
 #include <gtest/gtest.h>
 

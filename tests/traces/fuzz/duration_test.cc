@@ -1,4 +1,4 @@
-#include "traces/fuzz/duration.h"
+#include "system/input/duration.h"
 
 #include <gtest/gtest.h>
 

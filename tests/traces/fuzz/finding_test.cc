@@ -1,9 +1,9 @@
-#include "traces/fuzz/finding.h"
+#include "properties/engine/runs/finding.h"
 
 #include <gtest/gtest.h>
 
 #include "tests/traces/fuzz/support.h"
-#include "traces/runs/processes/output.h"
+#include "properties/engine/processes/output.h"
 
 namespace fuzz_test {
 namespace {

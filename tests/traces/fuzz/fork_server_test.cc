@@ -1,5 +1,5 @@
 // A job that a fork of a server does for a worker ends, crashes and hangs like that worker.
-#include "traces/runs/processes/fork_server.h"
+#include "properties/engine/processes/fork_server.h"
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -8,8 +8,8 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "traces/runs/processes/apart.h"
-#include "traces/runs/processes/workers.h"
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/processes/workers.h"
 
 namespace fork_server_test {
 namespace {

@@ -11,7 +11,7 @@
 #include <cstdlib>
 
 #include "tests/traces/fuzz/support.h"
-#include "traces/runs/queue.h"
+#include "properties/engine/runs/queue.h"
 
 namespace fuzz_test {
 namespace {

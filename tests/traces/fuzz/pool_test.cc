@@ -1,5 +1,5 @@
 // Every way in which the process of a run can end is told apart, and none ends the others.
-#include "traces/runs/queue.h"
+#include "properties/engine/runs/queue.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@
 
 #include "tests/support/sanitized.h"
 #include "tests/traces/fuzz/support.h"
-#include "traces/fuzz/finding.h"
+#include "properties/engine/runs/finding.h"
 
 namespace fuzz_test {
 namespace {

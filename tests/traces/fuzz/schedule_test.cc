@@ -1,4 +1,4 @@
-#include "traces/search/seeds/schedule.h"
+#include "properties/engine/search/seeds/schedule.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <functional>
 #include <stdexcept>
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 
 namespace fuzz_test {
 

@@ -1,7 +1,7 @@
 // Between the closing time and the command that closes the draw, the search tries to buy.
 #include <gtest/gtest.h>
 
-#include "properties/purchases/model.h"
+#include "properties/lottery/purchases/model.h"
 
 namespace purchases {
 namespace {

@@ -3,11 +3,11 @@
 // out.
 #include <gtest/gtest.h>
 
-#include "properties/purchases/messages.h"
-#include "properties/purchases/model.h"
-#include "properties/purchases/payer.h"
-#include "properties/purchases/provider_notes.h"
-#include "properties/purchases/stripe_api.h"
+#include "properties/lottery/purchases/messages.h"
+#include "properties/lottery/purchases/model.h"
+#include "properties/lottery/purchases/payer.h"
+#include "properties/lottery/purchases/provider_notes.h"
+#include "properties/lottery/purchases/stripe_api.h"
 #include "system/bank/transient_errors.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/protocol/bank_errors.h"

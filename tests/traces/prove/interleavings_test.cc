@@ -1,5 +1,5 @@
 // The search through interleavings, on small programs whose every interleaving can be run too.
-#include "traces/exhaustive/interleavings.h"
+#include "properties/engine/observed/interleavings.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -5,11 +5,11 @@
 
 #include <random>
 
-#include "properties/purchases/buyers.h"
-#include "properties/purchases/model.h"
-#include "properties/purchases/terms.h"
+#include "properties/lottery/purchases/buyers.h"
+#include "properties/lottery/purchases/model.h"
+#include "properties/lottery/purchases/terms.h"
 #include "system/lottery/rules/schema.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace purchases {
 namespace {

@@ -4,9 +4,9 @@
 #include <deque>
 #include <set>
 
-#include "properties/purchases/buyers.h"
-#include "properties/purchases/model.h"
-#include "traces/text.h"
+#include "properties/lottery/purchases/buyers.h"
+#include "properties/lottery/purchases/model.h"
+#include "system/text/text.h"
 
 namespace purchases {
 namespace {

@@ -4,13 +4,13 @@
 
 #include <filesystem>
 
+#include "properties/engine/search/search.h"
+#include "properties/engine/trace/writer.h"
 #include "tests/support/folder.h"
 #include "tests/traces/search/toy_system.h"
-#include "traces/commands/one_system.h"
+#include "traces/commands/program/one_system.h"
 #include "traces/commands/run/run.h"
 #include "traces/commands/shrink.h"
-#include "traces/search/search.h"
-#include "traces/writer.h"
 
 namespace any_system_test {
 namespace {

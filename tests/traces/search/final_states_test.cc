@@ -1,4 +1,4 @@
-#include "traces/search/orders/final_states.h"
+#include "properties/engine/search/orders/final_states.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
-#include "traces/search/orders/ownership.h"
+#include "properties/engine/search/orders/ownership.h"
 
 #include <gtest/gtest.h>
 
-#include "traces/calls/sql.h"
+#include "simnet/calls/sql.h"
 
 namespace ownership_test {
 namespace {

@@ -1,5 +1,5 @@
 // Which aims share a run, and which aims follow from what a run without faults has shown.
-#include "traces/search/aimed/pack.h"
+#include "properties/engine/search/aimed/pack.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "traces/search/aimed/lasting_states.h"
-#include "traces/search/aimed/late_payments.h"
+#include "properties/engine/search/aimed/lasting_states.h"
+#include "properties/engine/search/aimed/late_payments.h"
 
 namespace pack_test {
 namespace {

@@ -5,9 +5,9 @@
 #include <ctime>
 
 #include "faults/swarm.h"
+#include "properties/engine/search/aimed/watch.h"
+#include "simnet/calls/log.h"
 #include "simnet/net.h"
-#include "traces/calls/log.h"
-#include "traces/search/aimed/watch.h"
 #include "traces/story/call_messages.h"
 #include "traces/story/recorder.h"
 #include "traces/story/retold.h"

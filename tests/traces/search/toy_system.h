@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 
 namespace toy {
 

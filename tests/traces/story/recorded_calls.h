@@ -2,7 +2,7 @@
 #pragma once
 
 #include "simnet/payload.h"
-#include "tests/traces/calls/conversation.h"
+#include "tests/simnet/calls/conversation.h"
 #include "traces/story/call_messages.h"
 #include "traces/story/recorder.h"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "tests/traces/story/paper_story.h"
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 #include "traces/story/slice.h"
 #include "traces/story/subject.h"
 

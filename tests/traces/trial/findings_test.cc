@@ -7,7 +7,7 @@
 #include "traces/trial/play.h"
 #include "traces/trial/recipe.h"
 #include "traces/trial/sweep.h"
-#include "traces/writer.h"
+#include "properties/engine/trace/writer.h"
 
 namespace trial_test {
 namespace {

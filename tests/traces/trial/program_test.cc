@@ -14,7 +14,7 @@
 
 #include "tests/traces/trial/captured.h"
 #include "tests/traces/trial/shop.h"
-#include "traces/commands/words.h"
+#include "traces/terminal/words.h"
 
 namespace trial_test {
 namespace {

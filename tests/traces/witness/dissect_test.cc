@@ -5,7 +5,7 @@
 #include "system/lottery/protocol/protocol.h"
 #include "system/replica/codec.h"
 #include "system/rpc/frame.h"
-#include "traces/calls/log.h"
+#include "simnet/calls/log.h"
 #include "traces/lottery/witness/dissect.h"
 #include "traces/lottery/witness/rpc_decoder.h"
 

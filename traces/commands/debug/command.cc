@@ -7,10 +7,10 @@
 #include <iostream>
 #include <sstream>
 
+#include "properties/engine/processes/interrupt.h"
+#include "system/text/text.h"
 #include "traces/commands/debug/debugger.h"
 #include "traces/commands/systems.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/text.h"
 
 namespace commands {
 namespace {

@@ -4,11 +4,11 @@
 #include <filesystem>
 
 #include "faults/nearest.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/fault_words.h"
 #include "traces/terminal/difference.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace commands::debug {
 namespace {

@@ -1,12 +1,12 @@
 // The commands of the debugger that run a program in a guest.
 #include <algorithm>
 
+#include "properties/engine/processes/interrupt.h"
 #include "system/input/options.h"
+#include "system/text/text.h"
 #include "traces/commands/debug/debugger.h"
 #include "traces/commands/debug/guest_command.h"
 #include "traces/story/call_rows.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/text.h"
 
 namespace commands::debug {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 
 namespace commands::debug {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "faults/input.h"
-#include "traces/live_run.h"
+#include "properties/engine/trace/live_run.h"
 
 namespace commands::debug {
 

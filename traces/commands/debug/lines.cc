@@ -4,12 +4,12 @@
 #include <cctype>
 
 #include "system/input/options.h"
-#include "traces/commands/explanation.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
+#include "traces/causes/explanation.h"
 #include "traces/explain/call_words.h"
-#include "traces/json_text.h"
 #include "traces/story/in_order.h"
 #include "traces/story/steps.h"
-#include "traces/text.h"
 
 namespace commands::debug {
 

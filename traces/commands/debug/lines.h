@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "traces/runs/processes/replays.h"
-#include "traces/runs/rerun.h"
+#include "properties/engine/processes/replays.h"
+#include "traces/causes/rerun.h"
 #include "traces/story/words.h"
 
 namespace commands::debug {

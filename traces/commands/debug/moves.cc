@@ -1,10 +1,10 @@
 // The commands of the debugger that move its cursor.
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/commands/break_at.h"
 #include "traces/commands/debug/debugger.h"
-#include "traces/commands/words.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 
 namespace commands::debug {
 namespace {

@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "faults/nearest.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/processes/snapshot_memory.h"
+#include "system/text/text.h"
 #include "traces/commands/debug/state.h"
 #include "traces/commands/disks.h"
 #include "traces/commands/temporary_folder.h"
 #include "traces/story/call_rows.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
-#include "traces/terminal/snapshot_memory.h"
-#include "traces/text.h"
 
 namespace commands::debug {
 namespace {

@@ -5,10 +5,10 @@
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
 #include "system/input/options.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/commands/debug/guest_command.h"
 #include "traces/commands/disks.h"
-#include "traces/json_text.h"
-#include "traces/text.h"
 
 namespace commands::debug {
 namespace {

@@ -1,10 +1,10 @@
-// What the debugger asks a paused run (traces/runs/processes/replays.h).
+// What the debugger asks a paused run (properties/engine/processes/replays.h).
 #pragma once
 
 #include <string>
 
 #include "faults/input.h"
-#include "traces/live_run.h"
+#include "properties/engine/trace/live_run.h"
 
 namespace commands::debug {
 

@@ -8,13 +8,13 @@
 #include <cerrno>
 #include <csignal>
 
+#include "properties/engine/processes/this_program.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/commands/debug/debugger.h"
 #include "traces/commands/temporary_folder.h"
-#include "traces/json_text.h"
 #include "traces/story/recorder.h"
-#include "traces/terminal/this_program.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace commands::debug {
 namespace {

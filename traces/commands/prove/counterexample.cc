@@ -1,11 +1,11 @@
 #include "traces/commands/prove/counterexample.h"
 
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
+#include "traces/causes/experiments.h"
 #include "traces/commands/explain.h"
-#include "traces/commands/words.h"
-#include "traces/shrink/driver/experiments.h"
-#include "traces/terminal/exit_code.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 

@@ -1,9 +1,9 @@
 // Turns a run that has failed in a search into the result of that search.
 #pragma once
 
-#include "traces/runs/system.h"
-#include "traces/search/proving.h"
-#include "traces/search/searched.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/proving.h"
+#include "properties/engine/search/searched.h"
 
 namespace commands {
 

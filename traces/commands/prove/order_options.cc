@@ -1,6 +1,6 @@
 #include "traces/commands/prove/order_options.h"
 
-#include "traces/search/orders/order.h"
+#include "properties/engine/observed/order.h"
 
 #include <CLI/CLI.hpp>
 

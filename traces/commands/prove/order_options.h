@@ -1,8 +1,8 @@
 // The options of `prove` for the orders of a Compose file's requests.
 #pragma once
 
-#include "traces/runs/system.h"
-#include "traces/search/proving.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/proving.h"
 
 namespace commands {
 

@@ -1,9 +1,9 @@
 #include "traces/commands/prove/plan.h"
 
+#include "properties/engine/search/faults/call_census.h"
+#include "properties/engine/search/orders/every_order.h"
 #include "system/input/format.h"
 #include "traces/commands/prove/counterexample.h"
-#include "traces/search/faults/call_census.h"
-#include "traces/search/orders/every_order.h"
 
 namespace commands {
 namespace {

@@ -5,8 +5,8 @@
 #include <functional>
 #include <vector>
 
-#include "traces/runs/system.h"
-#include "traces/search/proving.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/proving.h"
 
 namespace commands {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "system/text/text.h"
 #include "traces/fuzz/reports.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
 
 namespace commands {
 namespace {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "traces/commands/words.h"
-#include "traces/conclusion.h"
-#include "traces/search/proving.h"
-#include "traces/terminal/exit_code.h"
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/search/proving.h"
+#include "properties/engine/trace/conclusion.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 

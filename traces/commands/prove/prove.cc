@@ -2,19 +2,19 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
-#include "traces/commands/own_files.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/search/faults/every_fault.h"
+#include "properties/engine/trace/writer.h"
+#include "system/input/duration.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/commands/prove/counterexample.h"
 #include "traces/commands/prove/order_options.h"
 #include "traces/commands/prove/plan.h"
 #include "traces/commands/systems.h"
-#include "traces/fuzz/duration.h"
-#include "traces/json_text.h"
-#include "traces/search/faults/every_fault.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/machine.h"
+#include "traces/findings/own_files.h"
 #include "traces/terminal/progress.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace commands {
 namespace {

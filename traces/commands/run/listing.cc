@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "faults/nearest.h"
-#include "traces/commands/explanation.h"
-#include "traces/commands/words.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
+#include "traces/causes/explanation.h"
 #include "traces/explain/call_words.h"
-#include "traces/json_text.h"
 #include "traces/story/in_order.h"
 #include "traces/story/steps.h"
 #include "traces/terminal/colour.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

@@ -1,9 +1,9 @@
 #include "traces/commands/run/options.h"
 
-#include "traces/commands/budget.h"
+#include "system/input/duration.h"
+#include "system/text/text.h"
+#include "traces/causes/budget.h"
 #include "traces/commands/systems.h"
-#include "traces/fuzz/duration.h"
-#include "traces/text.h"
 
 #include <CLI/CLI.hpp>
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "properties/engine/search/seeds/sweep.h"
 #include "traces/commands/replay.h"
-#include "traces/search/seeds/sweep.h"
 
 namespace commands {
 

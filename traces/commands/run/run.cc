@@ -1,15 +1,15 @@
 #include "traces/commands/run/run.h"
 
-#include "traces/commands/budget.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
+#include "traces/causes/budget.h"
+#include "traces/causes/rerun.h"
 #include "traces/commands/explain.h"
 #include "traces/commands/run/run_sweep.h"
 #include "traces/commands/run/searches.h"
-#include "traces/commands/words.h"
-#include "traces/json_text.h"
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/runs/rerun.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

@@ -4,15 +4,15 @@
 #include <filesystem>
 #include <fstream>
 
-#include "traces/commands/own_files.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/commands/run/sweep_report.h"
-#include "traces/commands/trace_files.h"
-#include "traces/commands/words.h"
-#include "traces/terminal/exit_code.h"
-#include "traces/terminal/interrupt.h"
+#include "traces/findings/own_files.h"
+#include "traces/findings/trace_files.h"
 #include "traces/terminal/progress.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {

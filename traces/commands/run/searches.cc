@@ -2,13 +2,13 @@
 
 #include <filesystem>
 
-#include "traces/search/seeds/seeds.h"
-#include "traces/search/seeds/tally.h"
-#include "traces/search/stored/known_findings.h"
-#include "traces/terminal/exit_code.h"
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/search/seeds/seeds.h"
+#include "properties/engine/search/seeds/tally.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
+#include "traces/findings/known_findings.h"
 #include "traces/terminal/progress.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace commands {
 namespace {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "properties/engine/search/aimed/until_failure.h"
 #include "traces/commands/run/options.h"
-#include "traces/search/aimed/until_failure.h"
-#include "traces/search/stored/stored_traces.h"
+#include "traces/findings/stored_traces.h"
 
 namespace commands {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/runs/exit_code.h"
+#include "system/text/text.h"
 #include "traces/commands/explain.h"
-#include "traces/commands/system_words.h"
-#include "traces/terminal/exit_code.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/terminal/paper.h"
 #include "traces/terminal/progress.h"
-#include "traces/text.h"
+#include "traces/terminal/system_words.h"
 
 namespace commands {
 namespace {

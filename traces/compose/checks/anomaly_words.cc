@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "properties/rows/words.h"
+#include "system/text/text.h"
 #include "traces/compose/checks/bank_records.h"
-#include "traces/rows/words.h"
-#include "traces/text.h"
 
 namespace compose {
 

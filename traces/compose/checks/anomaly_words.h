@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "traces/rows/difference.h"
+#include "properties/rows/difference.h"
 
 namespace compose {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "faults/input.h"
+#include "properties/rows/database.h"
 #include "simnet/address.h"
-#include "traces/rows/database.h"
 
 namespace compose {
 

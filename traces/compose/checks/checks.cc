@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "properties/engine/observed/record.h"
+#include "system/text/text.h"
 #include "traces/compose/checks/double_payments.h"
 #include "traces/compose/checks/late_jobs.h"
 #include "traces/compose/checks/serial_runs.h"
-#include "traces/search/orders/record.h"
-#include "traces/text.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
 #include "traces/trial/engine/scenario.h"

@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 
 namespace compose {
 namespace {

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

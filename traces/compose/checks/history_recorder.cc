@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 
 namespace compose {
 

@@ -5,9 +5,9 @@
 #include <set>
 #include <string>
 
+#include "properties/rows/commits.h"
+#include "properties/rows/history.h"
 #include "traces/compose/checks/reader.h"
-#include "traces/rows/commits.h"
-#include "traces/rows/history.h"
 
 namespace compose {
 

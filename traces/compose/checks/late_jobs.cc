@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "traces/text.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

@@ -6,8 +6,8 @@
 #include <span>
 #include <string>
 
+#include "properties/rows/renaming.h"
 #include "simnet/digest.h"
-#include "traces/rows/renaming.h"
 
 namespace compose {
 namespace {

@@ -5,13 +5,13 @@
 #include <memory>
 #include <utility>
 
-#include "traces/calls/sql.h"
-#include "traces/calls/sql_effects.h"
-#include "traces/rows/branch.h"
-#include "traces/rows/catalog.h"
-#include "traces/rows/clients.h"
-#include "traces/rows/schema.h"
-#include "traces/text.h"
+#include "properties/rows/catalog.h"
+#include "properties/rows/clients.h"
+#include "properties/rows/schema.h"
+#include "simnet/calls/sql.h"
+#include "simnet/calls/sql_effects.h"
+#include "system/text/text.h"
+#include "traces/compose/checks/branch.h"
 
 namespace compose {
 namespace {

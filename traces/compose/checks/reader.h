@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "properties/rows/stores.h"
 #include "traces/compose/checks/bank_records.h"
 #include "traces/compose/project/project.h"
-#include "traces/rows/stores.h"
 #include "traces/trial/engine/program_scene.h"
 
 namespace compose {

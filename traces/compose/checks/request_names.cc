@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cctype>
 
+#include "properties/rows/renaming.h"
+#include "simnet/calls/bytes.h"
 #include "simnet/digest.h"
-#include "traces/calls/bytes.h"
-#include "traces/rows/renaming.h"
 
 namespace compose {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "simnet/address.h"
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 
 namespace compose {
 

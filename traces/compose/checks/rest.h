@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
+#include "properties/rows/commits.h"
 #include "traces/compose/checks/bank_records.h"
 #include "traces/compose/project/project.h"
-#include "traces/rows/commits.h"
 
 namespace compose {
 

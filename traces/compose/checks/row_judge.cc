@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "properties/rows/catalog.h"
+#include "properties/rows/clients.h"
+#include "properties/rows/subject.h"
+#include "properties/rows/words.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/compose/checks/anomaly_words.h"
-#include "traces/json_text.h"
-#include "traces/rows/catalog.h"
-#include "traces/rows/clients.h"
-#include "traces/rows/subject.h"
-#include "traces/rows/words.h"
 #include "traces/story/call_rows.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "traces/blind_spot.h"
+#include "properties/engine/trace/blind_spot.h"
+#include "properties/rows/commits.h"
 #include "traces/compose/checks/reader.h"
 #include "traces/compose/checks/serial_check.h"
-#include "traces/rows/commits.h"
 
 namespace compose {
 

@@ -8,8 +8,8 @@
 #include <tuple>
 #include <utility>
 
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

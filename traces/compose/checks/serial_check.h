@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
+#include "properties/rows/difference.h"
 #include "traces/compose/checks/schedule.h"
 #include "traces/compose/project/project.h"
-#include "traces/rows/difference.h"
 
 namespace compose {
 

@@ -4,9 +4,9 @@
 #include <tuple>
 #include <utility>
 
-#include "traces/search/orders/request.h"
-#include "traces/text.h"
-#include "traces/trace.h"
+#include "properties/engine/search/orders/request.h"
+#include "properties/engine/trace/trace.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/search/orders/order.h"
+#include "properties/engine/observed/order.h"
 #include "traces/trial/engine/boot.h"
 #include "traces/trial/engine/reference_runs.h"
 

@@ -6,11 +6,11 @@
 #include <set>
 #include <vector>
 
+#include "properties/rows/table.h"
 #include "traces/compose/checks/late_jobs.h"
 #include "traces/compose/checks/other_answers.h"
 #include "traces/compose/checks/schedule.h"
 #include "traces/compose/project/project.h"
-#include "traces/rows/table.h"
 
 namespace compose {
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
+#include "properties/rows/difference.h"
 #include "traces/compose/checks/serial_runs.h"
-#include "traces/rows/difference.h"
 
 namespace compose {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <tuple>
 
-#include "traces/calls/bytes.h"
+#include "simnet/calls/bytes.h"
 
 namespace compose {
 namespace {

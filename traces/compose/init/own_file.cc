@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "properties/engine/trace/writer.h"
 #include "system/input/options.h"
+#include "system/text/text.h"
 #include "traces/compose/project/container.h"
 #include "traces/compose/project/date.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace compose {
 namespace {

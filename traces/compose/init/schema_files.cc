@@ -6,8 +6,8 @@
 #include <map>
 #include <span>
 
-#include "traces/calls/bytes.h"
-#include "traces/calls/sql_tokens.h"
+#include "simnet/calls/bytes.h"
+#include "simnet/calls/sql_tokens.h"
 #include "traces/compose/init/repository.h"
 
 namespace compose {

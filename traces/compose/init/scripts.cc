@@ -4,7 +4,7 @@
 #include <cctype>
 #include <tuple>
 
-#include "traces/calls/bytes.h"
+#include "simnet/calls/bytes.h"
 #include "traces/compose/init/repository.h"
 
 namespace compose {

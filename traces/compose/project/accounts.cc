@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "system/input/options.h"
+#include "system/text/text.h"
 #include "traces/compose/project/service_files.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

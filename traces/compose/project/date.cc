@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

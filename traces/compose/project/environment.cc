@@ -3,7 +3,7 @@
 #include <charconv>
 #include <filesystem>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

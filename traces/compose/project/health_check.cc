@@ -1,6 +1,6 @@
 #include "traces/compose/project/health_check.h"
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "system/input/nearest.h"
+#include "system/text/text.h"
 #include "traces/compose/project/merge.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/compose/project/entries.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "traces/calls/bytes.h"
-#include "traces/text.h"
+#include "simnet/calls/bytes.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

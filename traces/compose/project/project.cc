@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "system/input/nearest.h"
+#include "system/text/text.h"
 #include "traces/compose/project/dependencies.h"
 #include "traces/compose/project/loader.h"
 #include "traces/compose/project/networks.h"
@@ -12,7 +13,6 @@
 #include "traces/compose/project/service_keys.h"
 #include "traces/compose/project/service_reader.h"
 #include "traces/compose/project/volumes.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

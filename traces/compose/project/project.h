@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "faults/fault.h"
-#include "properties/linearizability/judge.h"
+#include "properties/engine/trace/blind_spot.h"
+#include "properties/linearizability/files/judge.h"
+#include "simnet/containers/images/image.h"
 #include "simnet/guests/program.h"
-#include "traces/blind_spot.h"
+#include "system/text/redactor.h"
 #include "traces/compose/project/variables.h"
-#include "traces/images/image.h"
-#include "traces/redactor.h"
 
 namespace compose {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "traces/calls/bytes.h"
-#include "traces/calls/sql_tokens.h"
-#include "traces/text.h"
+#include "simnet/calls/bytes.h"
+#include "simnet/calls/sql_tokens.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

@@ -11,12 +11,12 @@
 #include <sstream>
 #include <utility>
 
-#include "traces/calls/bytes.h"
+#include "properties/engine/trace/writer.h"
+#include "simnet/calls/bytes.h"
+#include "system/text/percent.h"
+#include "system/text/secret_forms.h"
+#include "system/text/text.h"
 #include "traces/compose/project/value.h"
-#include "traces/percent.h"
-#include "traces/secret_forms.h"
-#include "traces/text.h"
-#include "traces/writer.h"
 
 namespace compose {
 namespace {

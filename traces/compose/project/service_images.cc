@@ -2,11 +2,11 @@
 
 #include <filesystem>
 
-#include "traces/commands/words.h"
+#include "simnet/containers/images/image_name.h"
+#include "system/text/text.h"
 #include "traces/compose/project/container.h"
 #include "traces/compose/project/loader.h"
-#include "traces/images/image_name.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 
 namespace compose {
 namespace {

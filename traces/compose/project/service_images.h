@@ -1,9 +1,9 @@
-// Finds the image of each service (traces/images), and says how to get one that is missing.
-// Errors everywhere: faults::InputError.
+// Finds the image of each service (simnet/containers/images), and says how to get one that is
+// missing. Errors everywhere: faults::InputError.
 #pragma once
 
+#include "simnet/containers/images/store.h"
 #include "traces/compose/project/value.h"
-#include "traces/images/store.h"
 
 namespace compose {
 

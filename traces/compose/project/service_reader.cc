@@ -4,6 +4,7 @@
 #include <array>
 
 #include "system/input/options.h"
+#include "system/text/text.h"
 #include "traces/compose/project/caches.h"
 #include "traces/compose/project/container.h"
 #include "traces/compose/project/environment.h"
@@ -17,7 +18,6 @@
 #include "traces/compose/project/temporary_files.h"
 #include "traces/compose/project/test_commands.h"
 #include "traces/compose/project/volumes.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

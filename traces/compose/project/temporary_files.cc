@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 namespace {

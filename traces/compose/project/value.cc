@@ -7,7 +7,7 @@
 
 #include "system/input/nearest.h"
 #include "system/input/options.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace compose {
 

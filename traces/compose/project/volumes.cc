@@ -4,9 +4,9 @@
 #include <filesystem>
 
 #include "simnet/guests/disk_names.h"
+#include "system/text/text.h"
 #include "traces/compose/project/entries.h"
 #include "traces/compose/project/service_files.h"
-#include "traces/text.h"
 
 namespace compose {
 namespace {

@@ -6,8 +6,8 @@
 #include "simnet/digest.h"
 #include "system/lottery/protocol/payment_messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/text/text.h"
 #include "traces/lottery/witness/rpc_decoder.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {

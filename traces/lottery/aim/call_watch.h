@@ -1,9 +1,9 @@
 // Lets aimed faults strike in a universe, by telling its nemesis of each call.
 #pragma once
 
-#include "properties/universe/universe.h"
-#include "traces/search/aimed/sync_points.h"
-#include "traces/search/aimed/watch.h"
+#include "properties/engine/search/aimed/sync_points.h"
+#include "properties/engine/search/aimed/watch.h"
+#include "properties/lottery/universe/universe.h"
 
 namespace cli {
 

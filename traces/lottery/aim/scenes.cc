@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <iterator>
 
-#include "properties/universe/lasting_states.h"
-#include "properties/universe/shipped_scenarios.h"
+#include "properties/engine/search/aimed/aims.h"
+#include "properties/lottery/universe/lasting_states.h"
+#include "properties/lottery/universe/shipped_scenarios.h"
 #include "traces/lottery/aim/targets.h"
-#include "traces/search/aimed/aims.h"
 
 namespace cli {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "properties/universe/recipe.h"
+#include "properties/lottery/universe/recipe.h"
 
 namespace cli {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "properties/universe/scenario.h"
-#include "traces/search/aimed/targets.h"
+#include "properties/engine/observed/targets.h"
+#include "properties/lottery/universe/scenario.h"
 
 namespace cli {
 

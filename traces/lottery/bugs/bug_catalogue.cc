@@ -6,10 +6,10 @@
 #include <optional>
 
 #include "faults/input.h"
-#include "traces/commands/words.h"
-#include "traces/mutants.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
+#include "traces/lottery/bugs/mutants.h"
+#include "system/text/text.h"
+#include "properties/engine/trace/writer.h"
 
 namespace cli {
 namespace {

@@ -1,4 +1,4 @@
-// The catalogue of planted bugs (properties/bugs.json), and generated ones (traces/mutants.h).
+// The catalogue of planted bugs (properties/bugs.json), and generated ones (traces/lottery/bugs/mutants.h).
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "faults/input.h"
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace cli {
 

@@ -8,10 +8,10 @@
 #include <string>
 
 #include "faults/input.h"
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/processes/interrupt.h"
 #include "system/rpc/parse.h"
 #include "traces/commands/temporary_folder.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/terminal/interrupt.h"
 #include "traces/terminal/progress.h"
 
 namespace cli {

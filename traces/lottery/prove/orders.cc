@@ -4,14 +4,14 @@
 
 #include <boost/mp11.hpp>
 
+#include "properties/engine/processes/machine.h"
+#include "properties/lottery/purchases/model.h"
 #include "properties/model/graph.h"
-#include "properties/purchases/model.h"
 #include "system/lottery/protocol/messages.h"
-#include "traces/commands/words.h"
+#include "system/text/text.h"
 #include "traces/exhaustive/expanders.h"
 #include "traces/lottery/prove/paths.h"
-#include "traces/terminal/machine.h"
-#include "traces/text.h"
+#include "traces/terminal/words.h"
 
 namespace cli {
 namespace {

@@ -5,9 +5,9 @@
 #include <set>
 #include <string>
 
-#include "properties/purchases/bounds.h"
-#include "traces/runs/system.h"
-#include "traces/search/proving.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/proving.h"
+#include "properties/lottery/purchases/bounds.h"
 
 namespace cli {
 

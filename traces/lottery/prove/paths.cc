@@ -2,18 +2,18 @@
 
 #include <filesystem>
 
-#include "properties/catalogue.h"
-#include "properties/purchases/model.h"
+#include "properties/engine/runs/exit_code.h"
+#include "properties/engine/trace/conclusion.h"
+#include "properties/engine/trace/reader.h"
+#include "properties/engine/trace/writer.h"
+#include "properties/lottery/evidence/catalogue.h"
+#include "properties/lottery/purchases/model.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/commands/replay.h"
-#include "traces/commands/words.h"
-#include "traces/conclusion.h"
-#include "traces/json_text.h"
-#include "traces/lottery/bugs/planted.h"
-#include "traces/reader.h"
-#include "traces/terminal/exit_code.h"
+#include "traces/lottery/planted.h"
 #include "traces/terminal/paper.h"
-#include "traces/text.h"
-#include "traces/writer.h"
+#include "traces/terminal/words.h"
 
 namespace cli {
 namespace {

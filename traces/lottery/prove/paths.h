@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "properties/purchases/bounds.h"
+#include "properties/lottery/purchases/bounds.h"
 #include "traces/exhaustive/search.h"
 
 namespace cli {

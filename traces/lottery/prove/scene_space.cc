@@ -1,12 +1,12 @@
 #include "traces/lottery/prove/scene_space.h"
 
-#include "properties/catalogue.h"
-#include "properties/universe/lasting_states.h"
+#include "properties/engine/search/faults/call_census.h"
+#include "properties/lottery/evidence/catalogue.h"
+#include "properties/lottery/universe/lasting_states.h"
+#include "system/text/text.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/search/faults/call_census.h"
-#include "traces/text.h"
 
 namespace cli {
 

@@ -1,8 +1,8 @@
 // A scene, for the search of every aimed fault.
 #pragma once
 
-#include "properties/universe/scenario.h"
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
+#include "properties/lottery/universe/scenario.h"
 
 namespace cli {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "properties/catalogue.h"
+#include "properties/lottery/evidence/catalogue.h"
+#include "system/text/text.h"
 #include "traces/lottery/trace_of.h"
-#include "traces/text.h"
 
 namespace cli {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "system/bank/money.h"
 #include "system/lottery/protocol/session_messages.h"
+#include "system/text/text.h"
 #include "traces/lottery/trail/http_rows.h"
-#include "traces/text.h"
 
 namespace trail {
 namespace {

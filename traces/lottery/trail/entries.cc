@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "traces/calls/call.h"
-#include "traces/json_text.h"
+#include "simnet/calls/call.h"
+#include "system/text/json_text.h"
 
 namespace trail {
 namespace {

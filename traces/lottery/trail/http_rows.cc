@@ -5,8 +5,8 @@
 #include <optional>
 #include <regex>
 
-#include "properties/universe/scenario.h"
-#include "traces/text.h"
+#include "properties/lottery/universe/scenario.h"
+#include "system/text/text.h"
 
 namespace trail {
 namespace {

@@ -1,8 +1,8 @@
 #include "traces/lottery/trail/note_taker.h"
 
+#include "properties/engine/trace/trace.h"
 #include "system/lottery/payments/tracepoints.h"
 #include "system/lottery/rules/tracepoints.h"
-#include "traces/trace.h"
 
 namespace trail {
 namespace {

@@ -5,8 +5,8 @@
 #include <set>
 #include <vector>
 
-#include "traces/json_text.h"
-#include "traces/text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 
 namespace trail {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "traces/calls/call.h"
+#include "simnet/calls/call.h"
 #include "traces/lottery/trail/entries.h"
 #include "traces/lottery/trail/subject.h"
 

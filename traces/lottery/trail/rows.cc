@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "system/text/text.h"
 #include "traces/explain/short_text.h"
 #include "traces/lottery/trail/phrases.h"
-#include "traces/text.h"
 
 namespace trail {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/commands/explanation.h"
+#include "traces/causes/explanation.h"
 
 namespace trail {
 

@@ -5,8 +5,8 @@
 #include <cctype>
 #include <regex>
 
-#include "traces/calls/call.h"
-#include "traces/json_text.h"
+#include "simnet/calls/call.h"
+#include "system/text/json_text.h"
 #include "traces/story/call_rows.h"
 
 namespace trail {

@@ -6,13 +6,13 @@
 #include <regex>
 #include <set>
 
-#include "properties/catalogue.h"
+#include "properties/lottery/evidence/catalogue.h"
 #include "system/bank/money.h"
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/lottery/trail/command_rows.h"
 #include "traces/lottery/trail/failure_rows.h"
 #include "traces/lottery/trail/http_rows.h"
-#include "traces/text.h"
 
 namespace trail {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "traces/commands/explanation.h"
+#include "traces/causes/explanation.h"
 #include "traces/lottery/trail/notes.h"
 
 namespace trail {

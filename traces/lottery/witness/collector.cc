@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "properties/catalogue.h"
-#include "properties/evidence/repeats.h"
+#include "properties/lottery/evidence/catalogue.h"
+#include "properties/lottery/evidence/repeats.h"
 #include "system/lottery/deployment/sites.h"
 #include "system/lottery/protocol/events.h"
 #include "system/replica/events.h"
 #include "traces/lottery/witness/dissect.h"
 #include "traces/lottery/witness/narration.h"
 #include "traces/lottery/witness/rpc_decoder.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 
 namespace witness {
 

@@ -17,8 +17,8 @@
 #include <string>
 #include <utility>
 
-#include "properties/universe/universe.h"
-#include "traces/calls/log.h"
+#include "properties/lottery/universe/universe.h"
+#include "simnet/calls/log.h"
 #include "traces/story/recorder.h"
 
 namespace witness {

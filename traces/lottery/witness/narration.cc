@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "properties/catalogue.h"
+#include "properties/lottery/evidence/catalogue.h"
 #include "traces/story/subject.h"
 #include "traces/story/words.h"
 

@@ -1,7 +1,7 @@
 // The calls in the lottery's own frames (system/rpc/frame.h).
 #pragma once
 
-#include "traces/calls/decoder.h"
+#include "simnet/calls/decoder.h"
 
 namespace witness {
 

@@ -1,7 +1,7 @@
 // How the lottery's recipes become simpler.
 #pragma once
 
-#include "traces/shrink/shrink.h"
+#include "properties/engine/shrink/shrink.h"
 
 namespace witness {
 

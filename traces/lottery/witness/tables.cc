@@ -4,9 +4,9 @@
 #include <map>
 #include <utility>
 
+#include "system/text/text.h"
 #include "traces/lottery/witness/narration.h"
 #include "traces/story/in_order.h"
-#include "traces/text.h"
 
 namespace witness {
 namespace {

@@ -7,10 +7,10 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "traces/json_text.h"
-#include "traces/runs/processes/apart.h"
-#include "traces/runs/processes/fork_server.h"
-#include "traces/runs/processes/snapshot.h"
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/processes/fork_server.h"
+#include "properties/engine/processes/snapshot.h"
+#include "system/text/json_text.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/player.h"
 #include "traces/trial/engine/reference_runs.h"

@@ -7,8 +7,8 @@
 #include <functional>
 #include <optional>
 
-#include "traces/runs/processes/channel.h"
-#include "traces/runs/system.h"
+#include "properties/engine/processes/channel.h"
+#include "properties/engine/runs/system.h"
 #include "traces/trial/engine/setup.h"
 #include "traces/trial/play.h"
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 
-#include "traces/json_text.h"
+#include "system/text/json_text.h"
 #include "traces/trial/engine/boots.h"
 
 namespace trial {

@@ -16,10 +16,10 @@
 #include <utility>
 #include <vector>
 
-#include "traces/runs/processes/channel.h"
-#include "traces/runs/processes/shared_memo.h"
-#include "traces/runs/system.h"
-#include "traces/search/aimed/watch.h"
+#include "properties/engine/processes/channel.h"
+#include "properties/engine/processes/shared_memo.h"
+#include "properties/engine/runs/system.h"
+#include "properties/engine/search/aimed/watch.h"
 #include "traces/trial/engine/aimed_server.h"
 
 namespace trial {

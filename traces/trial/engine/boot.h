@@ -9,7 +9,7 @@
 
 #include "faults/input.h"
 #include "faults/plan.h"
-#include "traces/runs/branch.h"
+#include "properties/engine/runs/branch.h"
 
 namespace trial {
 

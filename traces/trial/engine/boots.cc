@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "traces/runs/processes/hang_limit.h"
-#include "traces/runs/processes/snapshot.h"
-#include "traces/terminal/interrupt.h"
-#include "traces/terminal/snapshot_memory.h"
-#include "traces/text.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/snapshot.h"
+#include "properties/engine/processes/snapshot_memory.h"
+#include "system/text/text.h"
 #include "traces/trial/engine/player.h"
 #include "traces/trial/engine/run_progress.h"
 

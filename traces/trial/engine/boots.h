@@ -1,7 +1,7 @@
 // Pays for a start-up (boot.h) once. A start-up runs in this process and then stands still, as a
-// snapshot (traces/runs/processes/snapshot.h). Sweeps and experiments make each run in a fork of
-// this process, where play() finds the snapshot and goes on from it. In this process itself, play()
-// uses the snapshot up. Without one it runs from second 0, with the same result.
+// snapshot (properties/engine/processes/snapshot.h). Sweeps and experiments make each run in a fork
+// of this process, where play() finds the snapshot and goes on from it. In this process itself,
+// play() uses the snapshot up. Without one it runs from second 0, with the same result.
 #pragma once
 
 #include <sys/types.h>

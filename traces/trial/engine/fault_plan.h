@@ -2,7 +2,7 @@
 #pragma once
 
 #include "faults/plan.h"
-#include "traces/runs/branch.h"
+#include "properties/engine/runs/branch.h"
 #include "traces/trial/engine/setup.h"
 
 namespace trial {

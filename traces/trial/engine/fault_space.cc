@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "traces/json_text.h"
-#include "traces/runs/processes/workers.h"
-#include "traces/text.h"
+#include "properties/engine/processes/workers.h"
+#include "system/text/json_text.h"
+#include "system/text/text.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/scenario.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 #include "traces/trial/engine/setup.h"
 
 namespace trial {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "properties/engine/runs/finding.h"
+#include "properties/engine/runs/signature.h"
 #include "simnet/guests/program.h"
-#include "traces/fuzz/finding.h"
-#include "traces/fuzz/signature.h"
 
 namespace trial {
 namespace {

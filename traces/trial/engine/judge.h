@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "faults/nemesis.h"
-#include "traces/trace.h"
+#include "properties/engine/trace/trace.h"
 #include "traces/trial/run.h"
 
 namespace trial {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "system/text/json_text.h"
 #include "traces/explain/delay_race.h"
-#include "traces/json_text.h"
 #include "traces/story/call_messages.h"
 #include "traces/trial/recipe.h"
 

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "faults/nemesis.h"
-#include "traces/calls/log.h"
-#include "traces/search/aimed/watch.h"
-#include "traces/search/orders/gate.h"
+#include "properties/engine/search/aimed/watch.h"
+#include "properties/engine/search/orders/gate.h"
+#include "simnet/calls/log.h"
 #include "traces/story/recorder.h"
 #include "traces/trial/engine/setup.h"
 #include "traces/trial/play.h"

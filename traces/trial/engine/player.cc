@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "traces/commands/fault_spots.h"
-#include "traces/fuzz/quota_names.h"
-#include "traces/runs/processes/snapshot.h"
-#include "traces/text.h"
+#include "properties/engine/processes/snapshot.h"
+#include "properties/engine/runs/quota_names.h"
+#include "properties/engine/search/faults/fault_spots.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/text.h"
 #include "traces/trial/engine/draw.h"
 #include "traces/trial/engine/scenario.h"
-#include "traces/writer.h"
 
 namespace trial {
 namespace {

@@ -1,6 +1,6 @@
 #include "traces/trial/engine/playing.h"
 
-#include "traces/runs/processes/snapshot.h"
+#include "properties/engine/processes/snapshot.h"
 #include "traces/story/retold.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/player.h"

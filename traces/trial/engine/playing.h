@@ -1,7 +1,7 @@
 // Carries out one run of a setup, from a snapshot of its start-up if there is one.
 #pragma once
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 #include "traces/trial/engine/setup.h"
 #include "traces/trial/play.h"
 

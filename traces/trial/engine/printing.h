@@ -1,8 +1,8 @@
 // Prints one run of a setup, for `run --seed` and `replay`.
 #pragma once
 
+#include "properties/engine/runs/evidence.h"
 #include "traces/commands/replay.h"
-#include "traces/fuzz/evidence.h"
 #include "traces/trial/engine/playing.h"
 
 namespace trial {

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "faults/nemesis.h"
-#include "traces/search/aimed/watch.h"
+#include "properties/engine/search/aimed/watch.h"
 #include "traces/trial/trial.h"
 
 namespace orders {

@@ -6,13 +6,13 @@
 #include <csignal>
 #include <utility>
 
-#include "traces/json_text.h"
-#include "traces/runs/processes/apart.h"
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/trace/writer.h"
+#include "system/text/json_text.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/playing.h"
 #include "traces/trial/engine/program_scene.h"
 #include "traces/trial/engine/scenario.h"
-#include "traces/writer.h"
 
 namespace trial {
 namespace {

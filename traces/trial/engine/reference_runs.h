@@ -9,7 +9,7 @@
 
 #include <optional>
 
-#include "traces/runs/processes/channel.h"
+#include "properties/engine/processes/channel.h"
 #include "traces/trial/engine/setup.h"
 #include "traces/trial/play.h"
 

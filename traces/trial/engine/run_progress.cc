@@ -1,6 +1,6 @@
 #include "traces/trial/engine/run_progress.h"
 
-#include "traces/text.h"
+#include "system/text/text.h"
 
 namespace trial {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "traces/search/orders/order.h"
+#include "properties/engine/observed/order.h"
 #include "traces/trial/engine/boot.h"
 
 namespace trial {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "traces/runs/branch.h"
-#include "traces/runs/processes/shared_memo.h"
-#include "traces/search/aimed/targets.h"
+#include "properties/engine/observed/targets.h"
+#include "properties/engine/processes/shared_memo.h"
+#include "properties/engine/runs/branch.h"
 #include "traces/trial/trial.h"
 
 namespace aim {

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
-#include "traces/runs/forks.h"
-#include "traces/terminal/interrupt.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/runs/forks.h"
 #include "traces/trial/engine/aimed_snapshots.h"
 #include "traces/trial/engine/boots.h"
 #include "traces/trial/engine/fault_plan.h"

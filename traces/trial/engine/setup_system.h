@@ -1,7 +1,7 @@
 // A system whose runs the engine plays. Each kind of system derives from it.
 #pragma once
 
-#include "traces/runs/system.h"
+#include "properties/engine/runs/system.h"
 #include "traces/trial/engine/setup.h"
 
 namespace trial {

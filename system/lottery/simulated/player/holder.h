@@ -1,7 +1,7 @@
 // The holder of an account, who buys nothing and uses every form about the account, in two browsers
 // at once: signing up, in and out, passwords, the second factor, and recovery. They also try
 // passwords, codes and cookies that they had earlier, as a thief would, and press buttons twice.
-// They only tell what they have sent and got; properties/accounts judges it.
+// They only tell what they have sent and got; properties/lottery/accounts judges it.
 #pragma once
 
 #include <string>

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "system/lottery/backoffice/calendar.h"
+#include "system/lottery/protocol/calendar.h"
 #include "system/lottery/rules/prize_check.h"
 #include "system/lottery/web/forms.h"
 
