@@ -107,15 +107,17 @@ find_library(YAML_LIBRARY yaml REQUIRED)
 # Static if they can be: the shared libarchive loads ten more libraries, also in each run of the bank as a guest.
 find_library(ARCHIVE_LIBRARY NAMES libarchive.a archive REQUIRED)
 find_library(ZSTD_LIBRARY NAMES libzstd.a zstd REQUIRED)
+find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
 
 include_directories(${PROJECT_SOURCE_DIR})
 
 include(system/libraries.cmake)
 drawproof_library(probe      system/probe   DEPS)
-drawproof_library(input      system/input   COLD DEPS nlohmann_json::nlohmann_json)
+drawproof_library(input      system/input   COLD DEPS nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
 drawproof_library(env        system/env     DEPS asio)
 drawproof_library(real       system/real    DEPS env input OpenSSL::SSL)
-drawproof_library(store      system/store   DEPS env probe SQLite::SQLite3 ZLIB::ZLIB ${XXHASH_LIBRARY})
+drawproof_library(sqlite     system/sqlite  DEPS SQLite::SQLite3 ${XXHASH_LIBRARY})
+drawproof_library(store      system/store   DEPS env probe sqlite ZLIB::ZLIB ${XXHASH_LIBRARY})
 drawproof_library(rpc        system/rpc     DEPS env probe nlohmann_json::nlohmann_json)
 drawproof_library(traffic    system/traffic DEPS rpc ${XXHASH_LIBRARY})
 drawproof_library(script     system/script  DEPS Boost::headers ${DUKTAPE_LIBRARY})
@@ -139,7 +141,7 @@ drawproof_add_library(core STATIC)  # the engine, and what it needs above the si
 drawproof_compile_quickly(drawproof_core)
 drawproof_library(text       system/text     INTO core DEPS input)
 drawproof_library(calls      simnet/calls    INTO core ROOMS protocols splitting DEPS text simnet)
-drawproof_library(guest_rows properties/rows INTO core DEPS calls SQLite::SQLite3 OpenSSL::Crypto)
+drawproof_library(guest_rows properties/rows INTO core DEPS calls sqlite OpenSSL::Crypto)
 drawproof_library(model      properties/model INTO core DEPS simnet)
 drawproof_library(engine     properties/engine INTO core
   ROOMS trace processes observed shrink runs search search/seeds search/aimed search/faults search/orders
@@ -148,7 +150,7 @@ drawproof_library(exhaustive traces/exhaustive INTO core DEPS engine model)
 
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
-drawproof_library(fuzz       traces/fuzz     INTO tools DEPS engine SQLite::SQLite3)
+drawproof_library(fuzz       traces/fuzz     INTO tools DEPS engine sqlite)
 drawproof_library(story      traces/story    INTO tools DEPS engine script)
 drawproof_library(run_diff   traces/explain  INTO tools DEPS story)
 drawproof_library(terminal   traces/terminal INTO tools DEPS run_diff)
@@ -180,7 +182,6 @@ include(simnet/package.cmake)
 
 if(DRAWPROOF_LOTTERY)
   find_library(SODIUM_LIBRARY sodium REQUIRED)
-  find_library(UTF8PROC_LIBRARY NAMES libutf8proc.a utf8proc REQUIRED)
   drawproof_library(websocket  system/rpc/websocket DEPS rpc)  # apart, because it is half of the time for compiling rpc
   drawproof_library(raft       system/raft    DEPS probe)
   drawproof_library(replica    system/replica DEPS raft store rpc ${XXHASH_LIBRARY})

@@ -21,14 +21,14 @@ install(CODE [[
   endif()]] ALL_COMPONENTS)
 
 # What `trial` needs, and with it every part that is of use by itself.
-set(drawproof_installed simnet guests probe input faults script core text calls guest_rows model engine exhaustive
+set(drawproof_installed simnet guests probe input sqlite faults script core text calls guest_rows model engine exhaustive
   tools fuzz story run_diff terminal exports view causes findings commands trial)
 
 # XXHASH_LIBRARY and the like are paths of the machine that builds. The installed package uses
 # targets from drawproofConfig.cmake instead.
 foreach(library ${drawproof_installed})
   get_property(interface TARGET drawproof_${library} PROPERTY INTERFACE_LINK_LIBRARIES)
-  foreach(name xxhash duktape dw)
+  foreach(name xxhash duktape dw elf utf8proc)
     string(TOUPPER ${name}_LIBRARY path)
     list(TRANSFORM interface
       REPLACE "^${${path}}$"

@@ -46,7 +46,7 @@ function(drawproof_common_headers target)
 endfunction()
 # Some do not use Asio. Others have flags of their own: with another level of optimisation than that of its
 # precompiled header, g++ 12 crashes.
-set(drawproof_without_common_headers probe bls crypto raft script linearizability guests simnet)
+set(drawproof_without_common_headers probe sqlite bls crypto raft script linearizability guests simnet)
 
 # For code that neither a universe nor a user of the lottery waits for. -Og compiles a quarter faster than
 # -O1, and also faster than -O0, which has to emit every inline function.

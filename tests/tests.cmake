@@ -60,7 +60,7 @@ function(drawproof_tests path)
   endif()
   if(folder STREQUAL env AND DRAWPROOF_UNITY)
     target_precompile_headers(tests_env PRIVATE <gtest/gtest.h> ${drawproof_common_header_list})
-  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|bls|script|raft|tidy|guests|toolchain)$")
+  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|input|bls|script|raft|tidy|guests|toolchain)$")
     target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
@@ -83,6 +83,7 @@ if(DRAWPROOF_BUGS)
 endif()
 
 drawproof_tests(system/probe DEPS probe)
+drawproof_tests(system/input DEPS input)
 drawproof_tests(system/bls DEPS bls Boost::headers)
 drawproof_tests(system/env DEPS sim_env real)
 drawproof_discover(tests_env ${timed_tests} LABELS unit RUN_SERIAL ON)

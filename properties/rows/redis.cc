@@ -1,10 +1,9 @@
-// Source: "Redis serialization protocol specification". Both versions of it are read.
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "properties/rows/clients.h"
 #include "properties/rows/sqlite.h"
+#include "simnet/calls/protocols/resp.h"
 #include "system/text/text.h"
 
 namespace rows {
@@ -53,10 +52,7 @@ class RedisReader {
  private:
   using Entries = std::vector<std::pair<Value, Value>>;
 
-  struct Reply {
-    Row values;  // nested ones are flattened
-    bool is_error = false;
-  };
+  using Reply = calls::RespReader::Whole;
 
   void send(const std::vector<std::string>& words) {
     std::string bytes = fmt::format("*{}\r\n", words.size());
@@ -67,32 +63,25 @@ class RedisReader {
   }
 
   Reply receive() {
-    Reply reply;
-    for (std::size_t missing = 1; missing > 0; --missing) {
-      const std::string line = wire_.take_line();
-      const char type = line.empty() ? '_' : line.front();
-      const std::string text = line.empty() ? "" : line.substr(1);
-      std::size_t count = 0;
-      std::from_chars(text.data(), std::to_address(text.end()), count);
-      reply.is_error = reply.is_error || type == '-' || type == '!';
-      if (type == '_' || line == "$-1" || line == "*-1") {
-        reply.values.emplace_back();
-      } else if (type == '$' || type == '=' || type == '!') {
-        reply.values.emplace_back(wire_.take(count + 2).substr(0, count));
-      } else if (type == '*' || type == '~' || type == '%') {
-        missing += type == '%' ? 2 * count : count;
-      } else {
-        reply.values.emplace_back(text);
+    calls::RespReader reader(calls::RespReader::Keep::all);
+    for (;;) {
+      const std::optional<std::uint64_t> bytes = reader.string_bytes();
+      try {
+        reader.add(bytes ? wire_.take(*bytes) : wire_.take_line());
+      } catch (const calls::Undecodable&) {
+        throw Unreadable("its reply is not in the protocol of Redis");
+      }
+      if (std::optional<Reply> reply = reader.take()) {
+        return std::move(*reply);
       }
     }
-    return reply;
   }
 
   static Row values_of(Reply reply) {
-    if (reply.is_error) {
-      throw Unreadable(reply.values.front().value_or(""));
+    if (reply.is_error()) {
+      throw Unreadable(reply.elements.front().value_or(""));
     }
-    return std::move(reply.values);
+    return std::move(reply.elements);
   }
 
   Row ask(const std::vector<std::string>& words) {

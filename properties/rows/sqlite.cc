@@ -10,6 +10,7 @@
 
 #include "simnet/digest.h"
 #include "simnet/vfs.h"
+#include "system/sqlite/connection.h"
 #include "system/text/text.h"
 
 namespace rows {
@@ -55,33 +56,36 @@ class SqliteSession final : public Database {
     }
     vfs_->add_disk(name_, disk_);
     const std::string file = files.empty() ? ":memory:" : "/" + name_ + "/copy";
-    sqlite3_open_v2(file.c_str(), &handle_, SQLITE_OPEN_READWRITE, vfs_->name().c_str());
-    sqlite3_progress_handler(handle_, kStepsOfQuery, [](void*) { return 1; }, nullptr);
-    sqlite3_exec(handle_, "PRAGMA synchronous = OFF", nullptr, nullptr, nullptr);
+    connection_.open(file, SQLITE_OPEN_READWRITE, vfs_->name().c_str());
+    sqlite3_progress_handler(
+        connection_.native_handle(), kStepsOfQuery, [](void*) { return 1; }, nullptr);
+    // A damaged file is reported by the first query.
+    sqlite3_exec(connection_.native_handle(), "PRAGMA synchronous = OFF", nullptr, nullptr,
+                 nullptr);
   }
   SqliteSession(const SqliteSession&) = delete;
   SqliteSession& operator=(const SqliteSession&) = delete;
   ~SqliteSession() override {
-    sqlite3_close(handle_);
+    connection_.close();
     vfs_->remove_disk(name_);
   }
 
   Engine engine() const override { return Engine::sqlite; }
 
   Table query(const std::string& sql) override {
-    const Statement statement = prepare(sql);
-    if (sqlite3_stmt_readonly(statement.get()) == 0) {
+    sqlite::Query statement = connection_.query_once(sql);
+    if (!statement.only_reads()) {
       throw QueryError("attempt to write a readonly database", false);
     }
     Table result;
-    const int count = sqlite3_column_count(statement.get());
+    const int count = statement.columns();
     for (int i = 0; i < count; ++i) {
-      result.columns.push_back({.name = sqlite3_column_name(statement.get(), i)});
+      result.columns.push_back({.name = statement.name(i)});
     }
-    for (TableFiller filler(result); !result.is_incomplete && step(statement);) {
+    for (TableFiller filler(result); !result.is_incomplete && statement.step();) {
       Row row;
       for (int i = 0; i < count; ++i) {
-        row.push_back(value_in(statement, i));
+        row.push_back(statement.is_null(i) ? Value() : statement.text(i));
       }
       filler.add(std::move(row));
     }
@@ -89,23 +93,17 @@ class SqliteSession final : public Database {
   }
 
   void write(const std::string& sql, const std::vector<Row>& for_each) {
-    const Statement statement = prepare(sql);
+    sqlite::Query statement = connection_.query_once(sql);
     for (const Row& row : for_each) {
-      for (int position = 1; const Value& value : row) {
-        sqlite3_bind_text(statement.get(), position++, value ? value->c_str() : nullptr, -1,
-                          nullptr);
-      }
-      step(statement);
-      sqlite3_reset(statement.get());
+      statement.restart_with(row);
+      statement.step();
     }
   }
 
  private:
-  using Statement = std::unique_ptr<sqlite3_stmt, decltype(&sqlite3_finalize)>;
-
-  [[noreturn]] void fail() const {
-    const std::string message = sqlite3_errmsg(handle_);
-    const int code = sqlite3_errcode(handle_);
+  [[noreturn]] static void fail(sqlite3* handle, std::string_view /*sql*/) {
+    const std::string message = sqlite3_errmsg(handle);
+    const int code = sqlite3_errcode(handle);
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) {
       throw Unavailable(message);
     }
@@ -115,40 +113,13 @@ class SqliteSession final : public Database {
     if (code != SQLITE_ERROR) {  // it is not the fault of the query
       throw Unreadable(message);
     }
-    throw QueryError(code == SQLITE_INTERRUPT ? "the query takes too long" : message,
-                     message.starts_with("no such table"));
-  }
-
-  Statement prepare(const std::string& sql) const {
-    sqlite3_stmt* statement = nullptr;
-    if (sqlite3_prepare_v2(handle_, sql.c_str(), -1, &statement, nullptr) != SQLITE_OK) {
-      fail();
-    }
-    return {statement, sqlite3_finalize};
-  }
-
-  bool step(const Statement& statement) const {
-    const int code = sqlite3_step(statement.get());
-    if (code != SQLITE_ROW && code != SQLITE_DONE) {
-      fail();
-    }
-    return code == SQLITE_ROW;
-  }
-
-  static Value value_in(const Statement& statement, int column) {
-    if (sqlite3_column_type(statement.get(), column) == SQLITE_NULL) {
-      return std::nullopt;
-    }
-    const auto* const bytes =
-        static_cast<const char*>(sqlite3_column_blob(statement.get(), column));
-    const auto size = static_cast<std::size_t>(sqlite3_column_bytes(statement.get(), column));
-    return size == 0 ? std::string() : std::string(bytes, size);
+    throw QueryError(message, message.starts_with("no such table"));
   }
 
   const std::shared_ptr<simnet::Vfs> vfs_ = vfs_for_copies();
   const std::string name_ = fmt::format("{}", fmt::ptr(this));
   simnet::Disk disk_;
-  sqlite3* handle_ = nullptr;
+  sqlite::Connection connection_{fail};
 };
 
 }  // namespace

@@ -9,6 +9,7 @@
 
 #include "simnet/calls/bytes.h"
 #include "simnet/calls/sql_effects.h"
+#include "system/input/date.h"
 
 namespace calls {
 namespace {
@@ -81,17 +82,8 @@ Milliseconds interval_in(std::string_view text) {
 
 // "2026-01-01 00:00:05.5", also with a T. Guests live in UTC. 0: it is something else.
 Milliseconds timestamp_in(std::string_view text) {
-  constexpr std::string_view kForm = "0000-00-00 00:00:00";
-  if (text.size() < kForm.size() || text[4] != '-' || text[7] != '-' || text[13] != ':') {
-    return 0;
-  }
-  const auto field = [&](std::size_t at, std::size_t size) {
-    return static_cast<int>(number_or_0(text.substr(at, size)));
-  };
-  const std::chrono::sys_days day = std::chrono::year(field(0, 4)) / field(5, 2) / field(8, 2);
-  std::string_view seconds = text.substr(kForm.size() - 2);
-  return (static_cast<double>(day.time_since_epoch().count()) * kDay) + (field(11, 2) * kHour) +
-         (field(14, 2) * kMinute) + (take_number(seconds).value_or(0) * kSecond);
+  const std::optional<std::chrono::microseconds> time = input::parse_date(text);
+  return time ? std::chrono::duration<Milliseconds, std::milli>(*time).count() : 0;
 }
 
 // The number that the term at `place` is multiplied with. 1: there is none.

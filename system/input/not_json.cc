@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "system/input/utf8.h"
+
 namespace input {
 namespace {
 
@@ -78,8 +80,7 @@ NotJson why_not_json(std::string_view text, std::size_t byte) {
   const std::string_view until = text.substr(0, at);
   const std::size_t line = until.rfind('\n') + 1;  // npos + 1 is 0
   why.line = 1 + static_cast<std::size_t>(std::ranges::count(until, '\n'));
-  why.column = 1 + static_cast<std::size_t>(std::ranges::count_if(
-                       until.substr(line), [](char c) { return (c & 0xC0) != 0x80; }));
+  why.column = 1 + count_characters(until.substr(line));
   return why;
 }
 

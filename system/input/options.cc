@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "system/input/say.h"
+#include "system/input/utf8.h"
 
 namespace input {
 
@@ -26,15 +27,9 @@ std::uint64_t natural(const std::string& text, const std::string& option, std::u
   return number;
 }
 
-std::string harmless(std::string text) {
-  std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7f; }, '?');
+std::string harmless(const std::string& text) {
   // U+0080 to U+009F are control characters too, and some terminals obey them.
-  for (std::size_t at = 0; (at = text.find('\xc2', at)) != std::string::npos; ++at) {
-    if ((text[at + 1] & 0xe0) == 0x80) {
-      text.replace(at, 2, "?");
-    }
-  }
-  return text;
+  return masked(text, [](char32_t c) { return c < 0x20 || (c >= 0x7f && c <= 0x9f); });
 }
 
 void check_can_save(const std::string& path, bool replace, const std::string& option) {

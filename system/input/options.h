@@ -16,7 +16,7 @@ std::uint64_t natural(const std::string& text, const std::string& option, std::u
 
 // The text with control characters replaced, because parts of it come from a run or from a file and
 // must not steer the terminal.
-std::string harmless(std::string text);
+std::string harmless(const std::string& text);
 
 // Call this before a run, so that the run is not lost when its file cannot be saved. Messages name
 // `option`. Errors: InputError if the file exists and `replace` is false, if `path` is a

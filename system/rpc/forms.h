@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "system/text/percent.h"
+
 namespace rpc {
 
 using Fields = std::map<std::string, std::string, std::less<>>;
@@ -21,8 +23,7 @@ std::vector<std::pair<std::string, std::string>> form_pairs(std::string_view tex
 // As a part of an address.
 std::string encoded(std::string_view text);
 
-// The reverse; a plus sign stays one.
-std::string percent_decoded(std::string_view text);
+using traces::percent_decoded;
 
 // Reads the header `cookie`.
 Fields parse_cookies(std::string_view header);

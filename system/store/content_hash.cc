@@ -46,71 +46,25 @@ class Hasher {
   std::string buffer_;  // of the row at hand
 };
 
-// A statement that is used once. A statement of Database would stay in its cache for ever.
-class Rows {
- public:
-  Rows(sqlite3* handle, const std::string& sql) : handle_(handle) {
-    if (sqlite3_prepare_v2(handle, sql.c_str(), static_cast<int>(sql.size()), &statement_,
-                           nullptr) != SQLITE_OK) {
-      fail(handle, sql);
-    }
+void add_value(Hasher& hasher, const Query& row, int column) {
+  const int type = row.type(column);
+  hasher.tag(static_cast<char>(type));
+  if (type == SQLITE_INTEGER) {
+    hasher.number(row.natural(column));
+  } else if (type == SQLITE_FLOAT) {
+    const double value = row.real(column);
+    hasher.number(std::bit_cast<std::uint64_t>(value == 0 ? 0.0 : value));  // no -0
+  } else if (type != SQLITE_NULL) {
+    hasher.bytes(row.view(column));
   }
-  ~Rows() { sqlite3_finalize(statement_); }
-  Rows(const Rows&) = delete;
-  Rows& operator=(const Rows&) = delete;
+}
 
-  bool next() {
-    const int code = sqlite3_step(statement_);
-    if (code != SQLITE_ROW && code != SQLITE_DONE) {
-      fail(handle_, sqlite3_sql(statement_));
-    }
-    return code == SQLITE_ROW;
+void add_row(Hasher& hasher, const Query& row) {
+  for (int column = 0, columns = row.columns(); column < columns; ++column) {
+    add_value(hasher, row, column);
   }
-  void add_row(Hasher& hasher) {
-    const int columns = sqlite3_column_count(statement_);
-    for (int column = 0; column < columns; ++column) {
-      add_value(hasher, column);
-    }
-    hasher.flush();
-  }
-
- private:
-  void add_value(Hasher& hasher, int column) {
-    const int type = sqlite3_column_type(statement_, column);
-    hasher.tag(static_cast<char>(type));
-    switch (type) {
-      case SQLITE_INTEGER:
-        hasher.number(static_cast<std::uint64_t>(sqlite3_column_int64(statement_, column)));
-        break;
-      case SQLITE_FLOAT: {
-        const double value = sqlite3_column_double(statement_, column);
-        hasher.number(std::bit_cast<std::uint64_t>(value == 0 ? 0.0 : value));  // no -0
-        break;
-      }
-      case SQLITE_TEXT:
-        hasher.bytes(view(sqlite3_column_text(statement_, column), column));  // as UTF-8
-        break;
-      case SQLITE_BLOB:
-        hasher.bytes(view(sqlite3_column_blob(statement_, column), column));
-        break;
-      default:
-        break;
-    }
-  }
-  std::string_view view(const void* bytes, int column) {
-    const int size = sqlite3_column_bytes(statement_, column);
-    if (bytes == nullptr) {
-      if (sqlite3_errcode(handle_) == SQLITE_NOMEM) {
-        fail(handle_, sqlite3_sql(statement_));
-      }
-      return {};
-    }
-    return {static_cast<const char*>(bytes), static_cast<std::size_t>(size)};
-  }
-
-  sqlite3* handle_;
-  sqlite3_stmt* statement_ = nullptr;
-};
+  hasher.flush();
+}
 
 std::string in_quotes(std::string_view name) {
   std::string out = "\"";
@@ -169,11 +123,11 @@ std::vector<std::string> tables_of(Database& database) {
   return tables;
 }
 
-void add_rows(Hasher& hasher, sqlite3* handle, const std::string& sql) {
-  Rows rows(handle, sql);
+void add_rows(Hasher& hasher, Database& database, const std::string& sql) {
+  Query rows = database.query_once(sql);
   std::uint64_t count = 0;
-  for (; rows.next(); ++count) {
-    rows.add_row(hasher);
+  for (; rows.step(); ++count) {
+    add_row(hasher, rows);
   }
   hasher.number(count);
 }
@@ -182,13 +136,12 @@ void add_rows(Hasher& hasher, sqlite3* handle, const std::string& sql) {
 
 std::uint64_t content_hash(Database& database) {
   Hasher hasher;
-  sqlite3* handle = database.native_handle();
-  add_rows(hasher, handle, "PRAGMA user_version");
-  add_rows(hasher, handle,
+  add_rows(hasher, database, "PRAGMA user_version");
+  add_rows(hasher, database,
            "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql IS NOT NULL "
            "ORDER BY name, type");
   for (const std::string& table : tables_of(database)) {
-    add_rows(hasher, handle, select(table, columns_of(database, table)));
+    add_rows(hasher, database, select(table, columns_of(database, table)));
   }
   return hasher.value();
 }

@@ -1,5 +1,7 @@
 #include "system/text/json_text.h"
 
+#include "system/input/utf8.h"
+
 namespace traces {
 
 std::string dumped(const input::Json& json) {
@@ -14,11 +16,7 @@ std::string shortened(const std::string& text, std::size_t bytes_max) {
   if (text.size() <= bytes_max) {
     return text;
   }
-  std::size_t end = bytes_max;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) {
-    --end;
-  }
-  return text.substr(0, end) + "...";
+  return text.substr(0, input::start_of_character(text, bytes_max)) + "...";
 }
 
 }  // namespace traces

@@ -1,4 +1,7 @@
 // Percent-encoding, as in URLs and forms (RFC 3986, section 2.1).
+//
+// Boost.URL does not fit: it refuses a whole text with one stray "%", which browsers and servers
+// accept (WHATWG URL Standard, "percent-decode").
 #pragma once
 
 #include <charconv>

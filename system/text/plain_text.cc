@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "system/input/options.h"
+#include "system/input/utf8.h"
 #include "system/text/json_text.h"
 
 namespace traces {
@@ -37,15 +38,10 @@ void skip_sequence(std::string_view& text) {
 }
 
 // U+202A to U+202E and U+2066 to U+2069 change the order in which the rest of a line is shown.
-std::string without_reordering(std::string text) {
-  for (std::size_t at = 0; (at = text.find('\xe2', at)) != std::string::npos; ++at) {
-    const std::string character = text.substr(at, 3);
-    if ((character >= "\xe2\x80\xaa" && character <= "\xe2\x80\xae") ||
-        (character >= "\xe2\x81\xa6" && character <= "\xe2\x81\xa9")) {
-      text.replace(at, 3, "?");
-    }
-  }
-  return text;
+std::string without_reordering(std::string_view text) {
+  return input::masked(text, [](char32_t c) {
+    return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+  });
 }
 
 }  // namespace

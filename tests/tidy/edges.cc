@@ -35,7 +35,7 @@ std::set<std::string_view> with(std::set<std::string_view> some,
 
 // What the systems, the commands and the reports may use. graph.h keeps them free of cycles.
 const std::set<std::string_view> kPlatform = {
-    "system/input", "system/text", "system/script", "system/probe", "simnet", "simnet/guests",
+    "system/input", "system/text", "system/script", "system/probe", "system/sqlite", "simnet", "simnet/guests",
     "simnet/calls", "faults", "properties/engine", "properties/rows", "properties/model", "traces"};
 
 // traces/lottery and tests/ are not listed. They may use everything, except that traces/lottery may
@@ -44,12 +44,13 @@ const Module kModules[] = {
     {"system/probe", {}, {}},
     {"system/bls", {}, {"openssl"}},
     {"system/crypto", {}, {"openssl"}},
-    {"system/input", {}, {"nlohmann", "fmt"}},
+    {"system/input", {}, {"nlohmann", "fmt", "utf8proc.h"}},
+    {"system/sqlite", {}, {"sqlite3.h", "xxhash.h"}},
     {"system/env", {}, {"boost"}},
     {"system/script", {}, {"boost", "duktape.h"}},
     {"system/raft", {"system/probe"}, {}},
-    {"system/store", {"system/env", "system/probe"}, {"boost", "sqlite3.h", "xxhash.h", "zlib.h"}},
-    {"system/rpc", {"system/env", "system/probe"}, {"boost", "nlohmann"}},
+    {"system/store", {"system/env", "system/probe", "system/sqlite"}, {"boost", "sqlite3.h", "xxhash.h", "zlib.h"}},
+    {"system/rpc", {"system/env", "system/probe", "system/text/percent.h"}, {"boost", "nlohmann"}},
     {"system/rpc/websocket", {"system/rpc", "system/env", "system/probe"}, {"boost"}},
     {"system/traffic", {"system/env", "system/probe", "system/rpc"}, {"boost", "xxhash.h"}},
     {"system/real", {"system/env", "system/input"}, {"boost", "openssl"}},
@@ -183,7 +184,7 @@ const Module kModules[] = {
      {"simnet/guests", "system/text", "system/input", "system/crypto"},
      {"openssl", "archive.h", "archive_entry.h"}},
     {"properties/rows",
-     {"simnet", "simnet/calls", "faults", "system/text"},
+     {"simnet", "simnet/calls", "faults", "system/text", "system/sqlite"},
      {"openssl", "sqlite3.h"}},
     {"properties/engine",
      {"system/input", "system/text", kInvariant, "simnet", "simnet/guests", "simnet/calls", "faults",

@@ -227,7 +227,7 @@ void note_known(fuzz::Sqlite& database, const std::string& folder, std::set<std:
       }
     }
   }
-  fuzz::SqliteTransaction transaction(database);
+  sqlite::Transaction transaction(database);
   fuzz::note_last_campaign(database, {folder, before});
   transaction.commit();
 }

@@ -45,12 +45,12 @@ std::optional<Origin> origin_of_traces(const std::vector<std::string>& traces) {
 std::optional<Origin> origin_of_campaign(const std::string& database, const std::string& scenario) {
   try {
     fuzz::CampaignFile campaign(database, fuzz::Access::read);
-    fuzz::Rows latest = campaign.database().query(
+    sqlite::Query latest = campaign.database().query(
         "SELECT definition FROM campaigns JOIN scenarios "
         "ON name = iif(?1 = '', campaigns.scenarios ->> 0, ?1) "
         "ORDER BY campaigns.id DESC, scenarios.id DESC",
         scenario);
-    return origin_in(database, input::parse_json(latest.next() ? latest.text(0) : "", database));
+    return origin_in(database, input::parse_json(latest.step() ? latest.text(0) : "", database));
   } catch (const std::exception&) {
     return std::nullopt;
   }

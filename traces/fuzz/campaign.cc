@@ -25,7 +25,7 @@ std::string text_of(const std::optional<std::uint64_t>& digest) {
 
 Campaign::Campaign(CampaignFile& file, const Identity& identity, std::int64_t now_s)
     : database_(file.database()) {
-  SqliteTransaction transaction(database_);
+  sqlite::Transaction transaction(database_);
   add_note_tables(database_);
   add_corpus_tables(database_);
   build_ = build_id(database_, identity.build);
@@ -39,11 +39,11 @@ Campaign::Campaign(CampaignFile& file, const Identity& identity, std::int64_t no
       "wall_ms) VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0)",
       build_, identity.seed_base, names, identity.shard, identity.shards, now_s);
   {
-    Rows rows = database_.query(
+    sqlite::Query rows = database_.query(
         "SELECT id, wall_ms FROM campaigns WHERE build = ?1 AND seed_base = ?2 AND scenarios = ?3 "
         "AND shard = ?4 AND shards = ?5",
         build_, identity.seed_base, names, identity.shard, identity.shards);
-    rows.next();
+    rows.step();
     campaign_ = rows.integer(0);
     wall_before_ms_ = rows.integer(1);
   }
@@ -51,11 +51,11 @@ Campaign::Campaign(CampaignFile& file, const Identity& identity, std::int64_t no
 }
 
 bool Campaign::done(const Task& task) {
-  Rows rows = database_.query(
+  sqlite::Query rows = database_.query(
       "SELECT digest IS NULL OR repeat_digest IS NOT NULL FROM runs WHERE build = ?1 AND scenario "
       "= ?2 AND seed = ?3",
       build_, scenarios_[task.scenario], task.seed);
-  return rows.next() && (!task.compared || rows.integer(0) != 0);
+  return rows.step() && (!task.compared || rows.integer(0) != 0);
 }
 
 void Campaign::begin() {
@@ -173,11 +173,11 @@ void Campaign::add_aimed_run(const Task& task, const std::string& seen) {
 }
 
 std::string Campaign::seen_in_aimed_run(const Task& task) {
-  Rows rows = database_.query(
+  sqlite::Query rows = database_.query(
       "SELECT seen FROM aimed_runs WHERE build = ?1 AND scenario = ?2 AND seed = ?3 AND points = "
       "?4",
       build_, scenarios_[task.scenario], task.seed, branch_text(task.branch));
-  return rows.next() ? rows.text(0) : std::string();
+  return rows.step() ? rows.text(0) : std::string();
 }
 
 Evidence Campaign::set_evidence(const Evidence& evidence, bool has_faults) {
@@ -190,8 +190,8 @@ Evidence Campaign::set_evidence(const Evidence& evidence, bool has_faults) {
 
 std::set<std::int64_t> Campaign::findings() {
   std::set<std::int64_t> ids;
-  Rows rows = database_.query("SELECT id FROM findings");
-  while (rows.next()) {
+  sqlite::Query rows = database_.query("SELECT id FROM findings");
+  while (rows.step()) {
     ids.insert(rows.integer(0));
   }
   return ids;
@@ -199,11 +199,11 @@ std::set<std::int64_t> Campaign::findings() {
 
 std::map<std::int64_t, Kind> Campaign::findings_of(const Task& task) {
   std::map<std::int64_t, Kind> found;
-  Rows rows = database_.query(
+  sqlite::Query rows = database_.query(
       "SELECT f.id, f.kind FROM failures r JOIN findings f ON f.id = r.finding WHERE r.build = ?1 "
       "AND r.scenario = ?2 AND r.seed = ?3",
       build_, scenarios_[task.scenario], task.seed);
-  while (rows.next()) {
+  while (rows.step()) {
     if (const std::optional<Kind> kind = kind_from(rows.text(1))) {
       found.emplace(rows.integer(0), *kind);
     }
@@ -212,10 +212,10 @@ std::map<std::int64_t, Kind> Campaign::findings_of(const Task& task) {
 }
 
 std::optional<Resumable> newest_campaign(Sqlite& database) {
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT b.name, seed_base, scenarios, shard, shards, b.id FROM campaigns c JOIN builds b ON "
       "b.id = c.build ORDER BY started_s DESC, c.id DESC LIMIT 1");
-  if (!rows.next()) {
+  if (!rows.step()) {
     return std::nullopt;
   }
   Resumable found{rows.text(0), rows.natural(1), {}, rows.natural(3), rows.natural(4)};

@@ -108,7 +108,7 @@ class Campaign {
   std::int64_t build_ = 0;
   std::int64_t campaign_ = 0;
   std::int64_t wall_before_ms_ = 0;  // of earlier processes, if the campaign was resumed
-  std::optional<SqliteTransaction> pending_;
+  std::optional<sqlite::Transaction> pending_;
   std::set<std::string> outdated_;
   SearchKey search_;
 };

@@ -124,7 +124,7 @@ void CampaignFile::recognise(Access access) {
   const std::int64_t schema = database_->integer("PRAGMA user_version");
   const std::int64_t tables = database_->integer("SELECT count(*) FROM sqlite_schema");
   if (application == 0 && schema == 0 && tables == 0 && access == Access::create) {
-    SqliteTransaction transaction(*database_);
+    sqlite::Transaction transaction(*database_);
     database_->execute(kTables);
     database_->execute("PRAGMA application_id = " + std::to_string(kApplicationId));
     database_->execute("PRAGMA user_version = " + std::to_string(kSchemaVersion));
@@ -139,12 +139,12 @@ void CampaignFile::recognise(Access access) {
                              " of the tables; this program knows version " +
                              std::to_string(kSchemaVersion));
   }
-  Rows check = database_->query("PRAGMA quick_check(1)");
-  if (check.next() && check.text(0) != "ok") {
+  sqlite::Query check = database_->query("PRAGMA quick_check(1)");
+  if (check.step() && check.text(0) != "ok") {
     throw faults::InputError(path_ + ": this database is damaged (" + check.text(0) + ")");
   }
   if (access != Access::read) {
-    SqliteTransaction(*database_).commit();  // fails if the file cannot be written
+    sqlite::Transaction(*database_).commit();  // fails if the file cannot be written
   }
 }
 

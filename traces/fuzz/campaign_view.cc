@@ -15,11 +15,11 @@ namespace {
 
 std::vector<CampaignRow> campaigns(Sqlite& database) {
   std::vector<CampaignRow> result;
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT b.name, seed_base, scenarios, shard, shards, started_s, wall_ms FROM campaigns c "
       "JOIN "
       "builds b ON b.id = c.build ORDER BY started_s, c.id");
-  while (rows.next()) {
+  while (rows.step()) {
     result.push_back({rows.text(0), rows.natural(1), rows.text(2), rows.natural(3), rows.natural(4),
                       rows.integer(5), rows.integer(6)});
   }
@@ -41,12 +41,12 @@ std::string all_runs(Sqlite& database) {
 
 std::vector<BuildTotals> builds(Sqlite& database) {
   std::vector<BuildTotals> result;
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT b.name, (SELECT min(started_s) FROM campaigns c WHERE c.build = b.id), count(*), "
       "sum(verdict <> 'holds'), sum(events), sum(wall_us), (SELECT count(DISTINCT p.name) FROM "
       "probes p WHERE p.build = b.id AND p.hits > 0), sum(is_aimed) FROM " +
       all_runs(database) + " r JOIN builds b ON b.id = r.build GROUP BY b.id ORDER BY 2, b.id");
-  while (rows.next()) {
+  while (rows.step()) {
     result.push_back({rows.text(0), rows.integer(1), rows.natural(2), rows.natural(3),
                       rows.natural(4), rows.integer(5), rows.natural(6), rows.natural(7)});
   }
@@ -55,11 +55,11 @@ std::vector<BuildTotals> builds(Sqlite& database) {
 
 std::map<std::string, ScenarioTotals> scenarios(Sqlite& database) {
   std::map<std::string, ScenarioTotals> result;
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT s.name, verdict, count(*), count(repeat_digest), sum(events), sum(virtual_us), "
       "sum(wall_us), sum(is_aimed) FROM " +
       all_runs(database) + " r JOIN scenarios s ON s.id = r.scenario GROUP BY 1, 2");
-  while (rows.next()) {
+  while (rows.step()) {
     ScenarioTotals& totals = result[rows.text(0)];
     totals.verdicts[rows.text(1)] += rows.natural(2);
     totals.runs += rows.natural(2);
@@ -78,19 +78,19 @@ std::map<std::string, ScenarioTotals> scenarios(Sqlite& database) {
 
 Counts counts(Sqlite& database, std::string_view sql) {
   Counts result;
-  Rows rows = database.query(sql);
-  while (rows.next()) {
+  sqlite::Query rows = database.query(sql);
+  while (rows.step()) {
     result.emplace(rows.text(0), rows.natural(1));
   }
   return result;
 }
 
 void add_runs(Sqlite& database, FindingView& finding) {
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT s.name, r.seed, r.violated FROM failures r JOIN scenarios s ON s.id = r.scenario "
       "WHERE finding = ?1 ORDER BY s.name, r.seed, r.build",
       finding.id);
-  while (rows.next()) {
+  while (rows.step()) {
     if (finding.count++ < kSeedsShown) {
       finding.first.push_back({rows.text(0), rows.natural(1)});
     }
@@ -108,14 +108,14 @@ void add_companions(Sqlite& database, FindingView& finding) {
       "SELECT count(*) FROM runs WHERE scenario IN (SELECT scenario "
       "FROM failures WHERE finding = ?1)",
       finding.id);
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT kind, sum(EXISTS (SELECT 1 FROM failures r WHERE r.finding = ?1 AND r.build = "
       "f.build "
       "AND r.scenario = f.scenario AND r.seed = f.seed)), count(*) FROM faults f WHERE count > 0 "
       "AND "
       "scenario IN (SELECT scenario FROM failures WHERE finding = ?1) GROUP BY 1",
       finding.id);
-  while (rows.next()) {
+  while (rows.step()) {
     const Companion each{rows.text(0), rows.natural(1), finding.count,
                          static_cast<double>(rows.natural(2)) / static_cast<double>(all)};
     const double share = static_cast<double>(each.with) / static_cast<double>(each.runs);
@@ -129,7 +129,7 @@ void add_companions(Sqlite& database, FindingView& finding) {
   finding.companions.resize(std::min(finding.companions.size(), kCompanions));
 }
 
-FindingView finding_from(const Rows& rows) {
+FindingView finding_from(const sqlite::Query& rows) {
   FindingView finding;
   finding.id = rows.integer(0);
   finding.cause = {kind_from(rows.text(1)).value_or(Kind::crashed), rows.text(2), rows.text(3),
@@ -146,11 +146,11 @@ FindingView finding_from(const Rows& rows) {
 std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>* only) {
   std::vector<FindingView> result;
   {
-    Rows rows = database.query(
+    sqlite::Query rows = database.query(
         "SELECT f.id, kind, property, place, shape, b.name, s.name, seed, events, message, "
         "diagnostics, trace FROM findings f JOIN builds b ON b.id = f.build JOIN scenarios s ON "
         "s.id = f.scenario ORDER BY kind, property, place, shape");
-    while (rows.next()) {
+    while (rows.step()) {
       if (only == nullptr || only->contains(rows.integer(0))) {
         result.push_back(finding_from(rows));
       }
@@ -169,10 +169,10 @@ std::vector<FindingView> findings(Sqlite& database, const std::set<std::int64_t>
 
 // Collects the quotas that the scenarios list, and those that runs have declared as probes.
 void add_quotas(Sqlite& database, Overview& all) {
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT value IS NOT NULL, coalesce(value, '') FROM (SELECT iif(json_valid(definition), definition, '{}') AS d "
       "FROM scenarios) LEFT JOIN json_each(d, '$.quotas') WHERE json_type(d, '$.quotas') = 'array'");
-  if (!rows.next()) {
+  if (!rows.step()) {
     return;
   }
   std::set<std::string>& quotas = all.quotas.emplace();
@@ -180,7 +180,7 @@ void add_quotas(Sqlite& database, Overview& all) {
     if (rows.integer(0) != 0) {
       quotas.insert(rows.text(1));
     }
-  } while (rows.next());
+  } while (rows.step());
   for (const auto& [probe, hits] : all.probes) {
     if (const std::optional<std::string> quota = quota_in(probe)) {
       quotas.insert(*quota);
@@ -195,13 +195,13 @@ std::shared_ptr<const aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
   if (!has_table(database, "aimed_runs")) {
     return nullptr;
   }
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "WITH stored AS (SELECT seen FROM aimed_runs WHERE json_valid(seen)) SELECT "
       "(SELECT count(*) FROM (SELECT DISTINCT value ->> 'caller', value ->> 'callee', value ->> "
       "'operation', value ->> 'serving' FROM stored, json_each(seen, '$.sites'))), "
       "(SELECT count(*) FROM stored, json_each(seen, '$.struck_us') WHERE value >= 0), "
       "(SELECT count(*) FROM stored)");
-  if (!rows.next() || rows.natural(1) == 0) {
+  if (!rows.step() || rows.natural(1) == 0) {
     return nullptr;
   }
   return std::make_shared<aim::Coverage>(

@@ -42,7 +42,7 @@ std::int64_t last_build_but(Sqlite& database, std::int64_t build) {
       build);
 }
 
-Origin origin_in(const Sqlite& database, const Rows& rows, int column) {
+Origin origin_in(const Sqlite& database, const sqlite::Query& rows, int column) {
   std::optional<Branch> branch = branch_from_text(rows.text(column + 1));
   if (!branch) {
     throw faults::InputError(database.path() + ": this database is damaged (points of a branch)");
@@ -66,10 +66,10 @@ std::string mode_of_search(Sqlite& database, const SearchKey& key) {
   if (!has_corpus(database)) {
     return {};
   }
-  Rows rows =
+  sqlite::Query rows =
       database.query("SELECT mode FROM searches WHERE build = ?1 AND seed_base = ?2 AND shard = ?3",
                      key.build, key.seed_base, key.shard);
-  return rows.next() ? rows.text(0) : std::string();
+  return rows.step() ? rows.text(0) : std::string();
 }
 
 std::int64_t time_searched_us(Sqlite& database, std::int64_t build) {
@@ -92,11 +92,11 @@ void save_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario, Co
 Corpus load_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario) {
   Corpus corpus;
   std::map<std::pair<std::uint64_t, std::string>, std::shared_ptr<const Origin>> origins;
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT feature, kind, at_ms, host, seed, points, name, runs, tries, first_us FROM corpus "
       "WHERE build = ?1 AND scenario = ?2",
       build, scenario);
-  while (rows.next()) {
+  while (rows.step()) {
     const Feature feature{rows.natural(0),
                           static_cast<Feature::Kind>(rows.natural(1) % Feature::kKinds),
                           rows.integer(2), static_cast<std::uint32_t>(rows.natural(3))};
@@ -113,12 +113,12 @@ Corpus load_corpus(Sqlite& database, std::int64_t build, std::int64_t scenario) 
 std::vector<Origin> earlier_origins(Sqlite& database, std::int64_t build, std::int64_t scenario) {
   std::vector<Origin> origins;
   const std::int64_t earlier = last_build_but(database, build);
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT seed, points FROM corpus c JOIN scenarios s ON s.id = c.scenario WHERE build = ?1 "
       "AND s.name = (SELECT name FROM scenarios WHERE id = ?2) GROUP BY seed, points "
       "ORDER BY sum(iif(kind = 0, 100.0, 1.0) / (runs * runs)) DESC, seed, points LIMIT 200",
       earlier, scenario);
-  while (rows.next()) {
+  while (rows.step()) {
     origins.push_back(origin_in(database, rows, 0));
   }
   std::ranges::reverse(origins);
@@ -138,8 +138,9 @@ void note_suspect(Sqlite& database, std::int64_t scenario, const Origin& origin,
 
 std::vector<Origin> suspects_of(Sqlite& database, std::int64_t scenario) {
   std::vector<Origin> origins;
-  Rows rows = database.query("SELECT seed, points FROM suspects WHERE scenario = ?1", scenario);
-  while (rows.next()) {
+  sqlite::Query rows =
+      database.query("SELECT seed, points FROM suspects WHERE scenario = ?1", scenario);
+  while (rows.step()) {
     origins.push_back(origin_in(database, rows, 0));
   }
   return origins;
@@ -193,11 +194,11 @@ SearchTotals search_totals(Sqlite& database) {
           : "SELECT count(*) FROM failed_branches"));
   totals.branches = std::max(totals.branches, totals.failed);  // a kill loses the latest counts
   totals.spent_us = time_searched_us(database, build);
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT kind, min(first_us), max(name) FROM corpus WHERE build = ?1 GROUP BY feature "
       "ORDER BY 2",
       build);
-  while (rows.next()) {
+  while (rows.step()) {
     const std::size_t kind = rows.natural(0) % Feature::kKinds;
     auto& growth = totals.growth.at(kind);
     if (growth.empty() || growth.back().first != rows.integer(1)) {
@@ -216,35 +217,35 @@ void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap
   if (!has_corpus(other)) {
     return;
   }
-  Rows searches = other.query("SELECT * FROM searches ORDER BY rowid");
-  while (searches.next()) {
+  sqlite::Query searches = other.query("SELECT * FROM searches ORDER BY rowid");
+  while (searches.step()) {
     into.run(
         "INSERT INTO searches VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT DO UPDATE SET "
         "branches = max(branches, ?5), spent_us = max(spent_us, ?6)",
         builds.at(searches.integer(0)), searches.integer(1), searches.integer(2), searches.text(3),
         searches.integer(4), searches.integer(5));
   }
-  Rows suspects = other.query("SELECT * FROM suspects");
-  while (suspects.next()) {
+  sqlite::Query suspects = other.query("SELECT * FROM suspects");
+  while (suspects.step()) {
     note_suspect(into, scenarios.at(suspects.integer(0)), origin_in(other, suspects, 1), true);
   }
-  Rows failed = other.query("SELECT * FROM failed_branches");
-  while (failed.next()) {
+  sqlite::Query failed = other.query("SELECT * FROM failed_branches");
+  while (failed.step()) {
     const Origin origin = origin_in(other, failed, 3);
     note_failed_branch(into, findings.at(failed.integer(0)),
                        {builds.at(failed.integer(1)), scenarios.at(failed.integer(2)), origin.seed},
                        origin.branch);
   }
   if (has_table(other, "aimed_runs")) {
-    Rows aimed = other.query("SELECT * FROM aimed_runs");
-    while (aimed.next()) {
+    sqlite::Query aimed = other.query("SELECT * FROM aimed_runs");
+    while (aimed.step()) {
       into.run("INSERT OR IGNORE INTO aimed_runs VALUES (?1, ?2, ?3, ?4, ?5)",
                builds.at(aimed.integer(0)), scenarios.at(aimed.integer(1)), aimed.integer(2),
                aimed.text(3), aimed.text(4));
     }
   }
-  Rows rows = other.query("SELECT * FROM corpus");
-  while (rows.next()) {
+  sqlite::Query rows = other.query("SELECT * FROM corpus");
+  while (rows.step()) {
     into.run(
         "INSERT INTO corpus VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12) ON CONFLICT "
         "DO UPDATE SET runs = max(runs, ?6), tries = max(tries, ?7), first_us = min(first_us, ?8)",

@@ -13,10 +13,10 @@ Evidence evidence_in(Sqlite& database, const std::string& text) {
 Evidence note_evidence(Sqlite& database, const EvidenceKey& key, Evidence evidence,
                        bool has_faults) {
   {
-    Rows rows = database.query(
+    sqlite::Query rows = database.query(
         "SELECT json FROM evidence WHERE build = ?1 AND scenario = ?2 AND shard = ?3", key.build,
         key.scenario, key.shard);
-    if (rows.next()) {
+    if (rows.step()) {
       const Evidence before = evidence_in(database, rows.text(0));
       traces::BlindSpots lasting = before.blind_spots;
       std::erase_if(lasting, [has_faults](const traces::BlindSpot& it) {
@@ -38,12 +38,12 @@ Evidence note_evidence(Sqlite& database, const EvidenceKey& key, Evidence eviden
 Evidence noted_evidence(Sqlite& database) {
   Evidence all;
   if (has_table(database, "evidence")) {
-    Rows rows = database.query(
+    sqlite::Query rows = database.query(
         "WITH noted AS (SELECT e.rowid AS position, e.*, s.name FROM evidence e JOIN scenarios s "
         "ON s.id = e.scenario) SELECT json FROM noted n WHERE build = (SELECT build FROM noted "
         "ORDER BY position DESC) AND scenario = (SELECT scenario FROM noted WHERE name = n.name "
         "ORDER BY position DESC) ORDER BY scenario, shard");
-    while (rows.next()) {
+    while (rows.step()) {
       add(all, evidence_in(database, rows.text(0)));
     }
   }

@@ -18,12 +18,12 @@ struct Translation {
 
 Translation translate(Sqlite& into, Sqlite& other) {
   Translation ids;
-  Rows builds = other.query("SELECT id, name FROM builds ORDER BY id");
-  while (builds.next()) {
+  sqlite::Query builds = other.query("SELECT id, name FROM builds ORDER BY id");
+  while (builds.step()) {
     ids.builds[builds.integer(0)] = build_id(into, builds.text(1));
   }
-  Rows scenarios = other.query("SELECT id, name, definition FROM scenarios ORDER BY id");
-  while (scenarios.next()) {
+  sqlite::Query scenarios = other.query("SELECT id, name, definition FROM scenarios ORDER BY id");
+  while (scenarios.step()) {
     ids.scenarios[scenarios.integer(0)] = scenario_id(into, scenarios.text(1), scenarios.text(2));
   }
   return ids;
@@ -31,10 +31,10 @@ Translation translate(Sqlite& into, Sqlite& other) {
 
 // If both databases have a campaign, keeps the earlier start and the longer duration.
 void add_campaigns(Sqlite& into, Sqlite& other, const Translation& ids) {
-  Rows rows = other.query(
+  sqlite::Query rows = other.query(
       "SELECT build, seed_base, scenarios, shard, shards, started_s, wall_ms FROM campaigns ORDER "
       "BY id");
-  while (rows.next()) {
+  while (rows.step()) {
     into.run(
         "INSERT INTO campaigns (build, seed_base, scenarios, shard, shards, started_s, wall_ms) "
         "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT DO UPDATE SET started_s = "
@@ -45,16 +45,16 @@ void add_campaigns(Sqlite& into, Sqlite& other, const Translation& ids) {
 }
 
 // How a run ended: its digest, or how it died.
-std::string ending_of(const Rows& rows, int verdict, int digest) {
-  return rows.null(digest) ? rows.text(verdict) : rows.text(digest);
+std::string ending_of(const sqlite::Query& rows, int verdict, int digest) {
+  return rows.is_null(digest) ? rows.text(verdict) : rows.text(digest);
 }
 
 std::optional<std::string> known_ending(Sqlite& into, std::int64_t build, std::int64_t scenario,
                                         std::int64_t seed) {
-  Rows rows = into.query(
+  sqlite::Query rows = into.query(
       "SELECT verdict, digest FROM runs WHERE build = ?1 AND scenario = ?2 AND seed = ?3", build,
       scenario, seed);
-  return rows.next() ? std::optional(ending_of(rows, 0, 1)) : std::nullopt;
+  return rows.step() ? std::optional(ending_of(rows, 0, 1)) : std::nullopt;
 }
 
 void record_difference(Sqlite& into, const FailingRun& run, const std::string& one,
@@ -65,7 +65,7 @@ void record_difference(Sqlite& into, const FailingRun& run, const std::string& o
   record_failure(into, run, failure, "");
 }
 
-void add_run(Sqlite& into, const Rows& rows, std::int64_t build, std::int64_t scenario) {
+void add_run(Sqlite& into, const sqlite::Query& rows, std::int64_t build, std::int64_t scenario) {
   into.run(
       "INSERT INTO runs VALUES (?1, ?2, ?3, ?4, nullif(?5, ''), nullif(?6, ''), ?7, ?8, ?9, ?10, "
       "?11)",
@@ -75,8 +75,8 @@ void add_run(Sqlite& into, const Rows& rows, std::int64_t build, std::int64_t sc
 
 Merged add_runs(Sqlite& into, Sqlite& other, const Translation& ids) {
   Merged merged;
-  Rows rows = other.query("SELECT * FROM runs");
-  while (rows.next()) {
+  sqlite::Query rows = other.query("SELECT * FROM runs");
+  while (rows.step()) {
     const std::int64_t build = ids.builds.at(rows.integer(0));
     const std::int64_t scenario = ids.scenarios.at(rows.integer(1));
     const auto known = known_ending(into, build, scenario, rows.integer(2));
@@ -91,7 +91,7 @@ Merged add_runs(Sqlite& into, Sqlite& other, const Translation& ids) {
       ++merged.different;
       record_difference(into, {build, scenario, rows.natural(2), rows.natural(6)}, *known, ending);
     }
-    if (!rows.null(5)) {
+    if (!rows.is_null(5)) {
       into.run(
           "UPDATE runs SET repeat_digest = coalesce(repeat_digest, ?4) WHERE build = ?1 AND "
           "scenario = ?2 AND seed = ?3",
@@ -102,22 +102,22 @@ Merged add_runs(Sqlite& into, Sqlite& other, const Translation& ids) {
 }
 
 // The properties that the run which represents the finding violated.
-std::string violated_in(Sqlite& other, std::int64_t finding, const Rows& run) {
-  Rows rows = other.query(
+std::string violated_in(Sqlite& other, std::int64_t finding, const sqlite::Query& run) {
+  sqlite::Query rows = other.query(
       "SELECT violated FROM failures WHERE finding = ?1 AND build = ?2 AND scenario = ?3 AND seed "
       "= "
       "?4",
       finding, run.integer(5), run.integer(6), run.integer(7));
-  return rows.next() ? rows.text(0) : std::string();
+  return rows.step() ? rows.text(0) : std::string();
 }
 
 // Adds each finding with the run that represents it, and then its other failures.
 Ids add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
   Ids findings;
-  Rows rows = other.query(
+  sqlite::Query rows = other.query(
       "SELECT id, kind, property, place, shape, build, scenario, seed, events, message, "
       "diagnostics, trace FROM findings ORDER BY id");
-  while (rows.next()) {
+  while (rows.step()) {
     const std::optional<Kind> kind = kind_from(rows.text(1));
     if (!kind) {
       throw faults::InputError(other.path() + ": a finding of an unknown kind, " + rows.text(1));
@@ -134,9 +134,9 @@ Ids add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
     if (row.smallest) {
       note_branched(into, row.id, is_branched(other, id));
     }
-    Rows failures =
+    sqlite::Query failures =
         other.query("SELECT build, scenario, seed, violated FROM failures WHERE finding = ?1", id);
-    while (failures.next()) {
+    while (failures.step()) {
       into.run("INSERT OR IGNORE INTO failures VALUES (?1, ?2, ?3, ?4, ?5)", row.id,
                ids.builds.at(failures.integer(0)), ids.scenarios.at(failures.integer(1)),
                failures.integer(2), failures.text(3));
@@ -148,7 +148,7 @@ Ids add_findings(Sqlite& into, Sqlite& other, const Translation& ids) {
 }  // namespace
 
 Merged merge(Sqlite& into, Sqlite& other) {
-  SqliteTransaction transaction(into);
+  sqlite::Transaction transaction(into);
   try {
     const Translation ids = translate(into, other);
     add_corpus_tables(into);

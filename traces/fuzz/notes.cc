@@ -38,9 +38,9 @@ void add_note_tables(Sqlite& database) { database.execute(kNoteTables); }
 void note_idle(Sqlite& database, std::int64_t build, std::int64_t scenario,
                std::set<std::string> properties) {
   {
-    Rows rows = database.query("SELECT properties FROM idle WHERE build = ?1 AND scenario = ?2",
-                               build, scenario);
-    if (rows.next()) {
+    sqlite::Query rows = database.query(
+        "SELECT properties FROM idle WHERE build = ?1 AND scenario = ?2", build, scenario);
+    if (rows.step()) {
       const std::set<std::string> before = noted_ids(rows.text(0));
       std::erase_if(properties, [&](const std::string& id) { return !before.contains(id); });
     }
@@ -52,10 +52,10 @@ void note_idle(Sqlite& database, std::int64_t build, std::int64_t scenario,
 std::map<std::string, std::set<std::string>> idle_properties(Sqlite& database) {
   std::map<std::string, std::set<std::string>> idle;
   if (has_notes(database)) {
-    Rows rows = database.query(
+    sqlite::Query rows = database.query(
         "SELECT s.name, properties FROM idle i JOIN scenarios s ON s.id = i.scenario "
         "ORDER BY i.rowid");
-    while (rows.next()) {
+    while (rows.step()) {
       idle[rows.text(0)] = noted_ids(rows.text(1));
     }
   }
@@ -73,10 +73,10 @@ void note_last_campaign(Sqlite& database, const LastCampaign& last) {
 LastCampaign last_campaign(Sqlite& database) {
   LastCampaign last;
   if (has_notes(database)) {
-    Rows folder = database.query("SELECT path FROM folder");
-    last.folder = folder.next() ? folder.text(0) : "";
-    Rows known = database.query("SELECT finding FROM known");
-    while (known.next()) {
+    sqlite::Query folder = database.query("SELECT path FROM folder");
+    last.folder = folder.step() ? folder.text(0) : "";
+    sqlite::Query known = database.query("SELECT finding FROM known");
+    while (known.step()) {
       last.known.insert(known.integer(0));
     }
   }
@@ -89,14 +89,15 @@ void merge_notes(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap& 
     return;
   }
   add_note_tables(into);
-  Rows rows = other.query("SELECT build, scenario, properties FROM idle ORDER BY rowid");
-  while (rows.next()) {
+  sqlite::Query rows = other.query("SELECT build, scenario, properties FROM idle ORDER BY rowid");
+  while (rows.step()) {
     note_idle(into, builds.at(rows.integer(0)), scenarios.at(rows.integer(1)),
               noted_ids(rows.text(2)));
   }
   if (has_table(other, "evidence")) {
-    Rows noted = other.query("SELECT build, scenario, shard, json FROM evidence ORDER BY rowid");
-    while (noted.next()) {
+    sqlite::Query noted =
+        other.query("SELECT build, scenario, shard, json FROM evidence ORDER BY rowid");
+    while (noted.step()) {
       const Evidence evidence = evidence_in(other, noted.text(3));
       note_evidence(into,
                     {.build = builds.at(noted.integer(0)),

@@ -13,12 +13,12 @@ struct Standing {
 };
 
 std::optional<Standing> find(Sqlite& database, const Cause& cause) {
-  Rows rows = database.query(
+  sqlite::Query rows = database.query(
       "SELECT f.id, f.build, f.scenario, f.seed, f.events, s.name, f.trace FROM findings f JOIN "
       "scenarios s ON s.id = f.scenario WHERE kind = ?1 AND property = ?2 AND place = ?3 AND "
       "shape = ?4",
       to_string(cause.kind), cause.property, cause.place, cause.shape);
-  if (!rows.next()) {
+  if (!rows.step()) {
     return std::nullopt;
   }
   return Standing{rows.integer(0),
@@ -28,8 +28,8 @@ std::optional<Standing> find(Sqlite& database, const Cause& cause) {
 }
 
 std::string scenario_name(Sqlite& database, std::int64_t id) {
-  Rows rows = database.query("SELECT name FROM scenarios WHERE id = ?1", id);
-  return rows.next() ? rows.text(0) : std::string();
+  sqlite::Query rows = database.query("SELECT name FROM scenarios WHERE id = ?1", id);
+  return rows.step() ? rows.text(0) : std::string();
 }
 
 bool smaller(Sqlite& database, const FailingRun& run, const Standing& standing) {
@@ -72,7 +72,7 @@ FindingRow record_failure(Sqlite& database, const FailingRun& run, const Failure
         "message, diagnostics, trace) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)",
         to_string(cause.kind), cause.property, cause.place, cause.shape, run.build, run.scenario,
         run.seed, run.events, failure.message, failure.diagnostics, trace);
-    const std::int64_t id = database.last_id();
+    const std::int64_t id = database.last_row();
     add_failing_run(database, id, run, failure.violated);
     return {id, true, {}};
   }

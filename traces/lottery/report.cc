@@ -6,6 +6,7 @@
 #include "properties/lottery/evidence/catalogue.h"
 #include "properties/lottery/reference/games.h"
 #include "properties/lottery/evidence/repeats.h"
+#include "system/input/utf8.h"
 #include "system/lottery/protocol/game.h"
 #include "system/lottery/protocol/money.h"
 #include "system/traffic/events.h"
@@ -153,16 +154,8 @@ std::string clipped(const std::string& text) {
   if (text.size() <= kBegin + kEnd + 20) {
     return text;
   }
-  const auto in_letter = [&text](std::size_t at) { return (text[at] & 0xC0) == 0x80; };  // UTF-8
-  std::size_t begin = kBegin;
-  std::size_t end = text.size() - kEnd;
-  while (in_letter(begin)) {
-    --begin;
-  }
-  while (end < text.size() && in_letter(end)) {
-    ++end;
-  }
-  return text.substr(0, begin) + " ... " + text.substr(end);
+  return text.substr(0, input::start_of_character(text, kBegin)) + " ... " +
+         text.substr(input::start_of_character(text, text.size() - kEnd));
 }
 
 void print_violations(const properties::PropertyResult& property, bool verbose) {

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "system/input/utf8.h"
+
 namespace terminal {
 
 std::size_t paper_width() {
@@ -16,10 +18,7 @@ std::size_t paper_width() {
   return std::clamp<std::size_t>(size.ws_col, 80, 160);
 }
 
-std::size_t columns_of(std::string_view text) {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
-}
+std::size_t columns_of(std::string_view text) { return input::count_characters(text); }
 
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent,
                     std::size_t used) {

@@ -9,6 +9,7 @@
 
 #include "faults/input.h"
 #include "properties/engine/processes/cgroup.h"
+#include "system/input/options.h"
 #include "system/text/text.h"
 
 namespace terminal {

@@ -5,6 +5,7 @@
 
 #include "properties/linearizability/input_error.h"
 #include "properties/linearizability/files/jsonl.h"
+#include "system/input/utf8.h"
 
 namespace linearizability {
 namespace {
@@ -16,21 +17,6 @@ bool ends_word(char c) {
   return is_blank(c) || std::string_view("()[]{}\";").find(c) != std::string_view::npos;
 }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-std::string utf8(unsigned code) {
-  std::string result;
-  if (code < 0x80) {
-    result += static_cast<char>(code);
-  } else if (code < 0x800) {
-    result += static_cast<char>(0xc0 | (code >> 6));
-    result += static_cast<char>(0x80 | (code & 0x3f));
-  } else {
-    result += static_cast<char>(0xe0 | (code >> 12));
-    result += static_cast<char>(0x80 | ((code >> 6) & 0x3f));
-    result += static_cast<char>(0x80 | (code & 0x3f));
-  }
-  return result;
-}
 
 }  // namespace
 
@@ -192,7 +178,7 @@ std::string EdnReader::escape() {
         fail("four hexadecimal digits behind \\u");
       }
       at_ += 4;
-      return utf8(code);
+      return input::utf8_of(code);
     }
     default:
       fail("one of n t r b f u \" \\ behind \\ in a string");

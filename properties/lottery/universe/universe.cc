@@ -220,7 +220,7 @@ Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
       watcher_->on_tracepoint(world_.now(), world_.running_host()->name(), point);
     }
   });
-  sqlite_steps_before_ = store::sqlite_steps();
+  sqlite_steps_before_ = sqlite::steps();
   nemesis_.start();
   const simnet::Time end_of_faults{std::chrono::seconds(scenario_.duration_s)};
   const simnet::Time end_of_grace = end_of_faults + std::chrono::seconds(scenario_.grace_s);
@@ -263,7 +263,7 @@ Cost Universe::cost() {
     cost.disk_calls += host->disk().stats().calls;
   }
   cost.log_entries = static_cast<std::uint64_t>(oracle_.reference().committed_index());
-  cost.sqlite_steps = store::sqlite_steps() - sqlite_steps_before_;
+  cost.sqlite_steps = sqlite::steps() - sqlite_steps_before_;
   return cost;
 }
 

@@ -47,4 +47,5 @@ target_sources(drawproof_guests PRIVATE ${core_sources} ${calls_sources} ${files
   ${generated})
 target_compile_definitions(drawproof_guests PRIVATE DRAWPROOF_KERNEL)
 find_library(DW_LIBRARY dw REQUIRED)
-target_link_libraries(drawproof_guests PUBLIC ${DW_LIBRARY})
+find_library(ELF_LIBRARY elf REQUIRED)
+target_link_libraries(drawproof_guests PUBLIC ${DW_LIBRARY} ${ELF_LIBRARY})

@@ -77,8 +77,7 @@ std::string complaint_about_new_name(std::string_view name) {
 }
 
 std::string complaint_about_password(std::string_view password, std::string_view name) {
-  const auto characters =
-      std::ranges::count_if(composed(password), [](char c) { return (c & 0xc0) != 0x80; });
+  const std::size_t characters = code_points(composed(password)).size();
   if (characters < 8 || characters > 200 || password.size() > 800) {
     return "A password has 8 to 200 characters.";
   }

@@ -208,7 +208,7 @@ void Player::attach_scene() {
                      .watch = observers_.watch(),
                      .nemesis = *nemesis_,
                      .references = setup_->programs->references.get(),
-                     .inquiry = programs->inquiry.get(),
+                     .inquiry = setup_->programs->inquiry.get(),
                      .database_report = observers_.database_report(),
                      .detach = detach});
   world_.set_between([this](simnet::Time next) { between_events(next); });

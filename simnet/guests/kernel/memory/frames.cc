@@ -1,15 +1,62 @@
 // The unwinder of elfutils does the work, with the guest's registers, memory and mapped files.
 #include "simnet/guests/kernel/memory/frames.h"
 
+#include <cxxabi.h>
 #include <elfutils/libdwfl.h>
 
+#include <algorithm>
 #include <set>
 
-#include "simnet/guests/elf_file.h"
 #include "simnet/guests/kernel/memory/images.h"
 
 namespace guests::kernel {
 namespace {
+
+constexpr std::size_t kShown = 5;
+constexpr std::size_t kName_bytes = 80;
+
+// "serve" for "_Z5servei.constprop.0": without arguments and template arguments.
+std::string readable(const std::string& symbol) {
+  const std::string mangled = symbol.substr(0, symbol.find('.'));
+  int status = 0;
+  char* plain = abi::__cxa_demangle(mangled.c_str(), nullptr, nullptr, &status);
+  std::string name = status == 0 ? plain : mangled;
+  std::free(plain);
+  constexpr std::string_view kUnnamed = "(anonymous namespace)::";
+  for (std::size_t at = 0; (at = name.find(kUnnamed)) != name.npos;) {
+    name.erase(at, kUnnamed.size());
+  }
+  name = name.substr(0, name.find_first_of("(<", 1));
+  return name.substr(name.rfind(' ') + 1).substr(0, kName_bytes);
+}
+
+bool foreign(const std::string& name) {
+  constexpr std::string_view kBeginnings[] = {"boost::", "boost_", "std::", "_", "operator"};
+  return std::ranges::any_of(kBeginnings,
+                             [&](std::string_view begin) { return name.starts_with(begin); });
+}
+
+// Such as "parse < serve < main" for the symbols of a stack, the innermost first. Those of Boost
+// and of the C++ library are left out, unless there are no others.
+std::string chain_of(const std::vector<std::string>& symbols) {
+  std::vector<std::string> own, all;
+  for (const std::string& symbol : symbols) {
+    const std::string name = readable(symbol);
+    if (name.empty() || (!all.empty() && all.back() == name)) {
+      continue;
+    }
+    all.push_back(name);
+    if (!foreign(name)) {
+      own.push_back(name);
+    }
+  }
+  std::string text;
+  const std::vector<std::string>& chosen = own.empty() ? all : own;
+  for (std::size_t i = 0; i < std::min(kShown, chosen.size()); ++i) {
+    text += (i == 0 ? "" : " < ") + chosen[i];
+  }
+  return text;
+}
 
 constexpr pid_t kUnwoundThread = 1;
 

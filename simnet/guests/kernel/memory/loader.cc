@@ -6,7 +6,7 @@
 #include <cstring>
 #include <utility>
 
-#include "simnet/guests/elf_file.h"
+#include "simnet/guests/kernel/memory/elf_file.h"
 #include "simnet/guests/kernel/memory/images.h"
 
 namespace guests::kernel {
@@ -120,7 +120,7 @@ Executable::Executable(const Open& open, const std::string& path, Texts argument
   follow_interpreters(open);
   const ElfFile program(program_.backing.object->real_path);
   check_image(program, this->path());
-  is_go_ = program.section(".go.buildinfo") != nullptr || program.section(".gopclntab") != nullptr;
+  is_go_ = program.has_section(".go.buildinfo") || program.has_section(".gopclntab");
   for (const Elf64_Phdr& part : program.parts(PT_INTERP)) {
     const std::string linker(program.bytes(part.p_offset, part.p_filesz - 1));
     linker_ = source_of(open, linker);

@@ -59,10 +59,10 @@ TEST_F(JobsTest, ACompletedJobLeavesItsReceipt) {
 // When many have bought at once, the ledger must not look at all their jobs again and again.
 TEST_F(JobsTest, WhatIsHandedOutDoesNotCostMoreWhenMuchWaits) {
   const auto steps_of_a_lease = [&] {
-    const std::uint64_t before = store::sqlite_steps();
+    const std::uint64_t before = sqlite::steps();
     EXPECT_TRUE(ledger.state.jobs_due(1'000'000'000));
     EXPECT_EQ(lease(1).size(), 1U);
-    return store::sqlite_steps() - before;
+    return sqlite::steps() - before;
   };
   for (int i = 0; i < 10; ++i) {
     bought("a" + std::to_string(i));
