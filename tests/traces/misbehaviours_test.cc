@@ -197,7 +197,7 @@ std::vector<Witness> of_bank() {
 Shown play(const Witness& witness, const faults::Plan& aimed) {
   const properties::Scenario scene = properties::load_scenario(witness.scene);
   const aim::Targets targets = cli::targets_of(scene, cli::Sites::all);
-  const cli::Recipe recipe = cli::aimed_recipe(scene, 1, aimed);
+  const properties::Recipe recipe = cli::aimed_recipe(scene, 1, aimed);
   const traces::Redactor redactor;
   std::optional<aim::Watch> watch;  // outlives the universe
   properties::Universe universe(recipe.scenario, recipe.seed, recipe.plan, recipe.workload);

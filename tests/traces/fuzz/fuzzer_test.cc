@@ -61,8 +61,7 @@ fuzz::Totals run(const std::string& path, const Setting& setting, Log& log) {
         return name;
       },
       [](const fuzz::Totals&, std::int64_t) {}};
-  fuzz_test::ScriptedSystem system;
-  system.run = setting.run;
+  const fuzz_test::ScriptedSystem system(setting.run);
   fuzz::Fuzzer fuzzer(setting.options, system, campaign, around);
   fuzzer.run();
   return fuzzer.totals();
@@ -158,7 +157,8 @@ TEST(Fuzzer, WorkersDieWithTheirParent) {
         pause();
       }
     };
-    runs::Queue queue({setting.run, {}, {}}, {.jobs = 2});
+    const fuzz_test::ScriptedSystem system(setting.run);
+    runs::Queue queue(system, {.jobs = 2});
     queue.run([] { return std::optional<runs::Recipe>(Task()); }, {}, [&, calls = 0]() mutable {
       const char ready = 1;
       return ++calls == 1 || (write(ends[1], &ready, 1) == 1 && pause() == -1);  // both have started

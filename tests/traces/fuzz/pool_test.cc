@@ -13,6 +13,7 @@
 #include <stdexcept>
 
 #include "tests/support/sanitized.h"
+#include "tests/traces/fuzz/scripted_system.h"
 #include "tests/traces/fuzz/support.h"
 #include "properties/engine/runs/finding.h"
 
@@ -84,7 +85,8 @@ Result behave(const Task& task) {
 std::vector<Ending> endings_of(std::vector<Task> tasks, std::size_t jobs,
                                std::int64_t hang_after_us = 60'000'000,
                                const std::function<Result(const Task&)>& run = behave) {
-  runs::Queue queue({run, {}, {}},
+  const fuzz_test::ScriptedSystem system(run);
+  runs::Queue queue(system,
                     {.jobs = jobs, .hang_after_us = hang_after_us, .keeps_order = false});
   const auto next = [&]() -> std::optional<runs::Recipe> {
     if (tasks.empty()) {
@@ -269,7 +271,8 @@ TEST(Pool, DescriptorsAreNeitherInheritedNorLost) {
 }
 
 TEST(Pool, StoppingKillsWhatRuns) {
-  runs::Queue queue({behave, {}, {}}, {.jobs = 2});
+  const fuzz_test::ScriptedSystem system(behave);
+  runs::Queue queue(system, {.jobs = 2});
   int started = 0;
   const auto next = [&]() -> std::optional<runs::Recipe> {
     ++started;

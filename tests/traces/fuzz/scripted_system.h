@@ -10,7 +10,11 @@ namespace fuzz_test {
 
 class ScriptedSystem final : public runs::System {
  public:
-  std::function<fuzz::Result(const fuzz::Task&)> run;
+  using Script = std::function<fuzz::Result(const fuzz::Task&)>;
+
+  explicit ScriptedSystem(Script script = {}) : run(std::move(script)) {}
+
+  Script run;
 
   runs::PlayedSeed play_seed(const fuzz::Task& task, bool /*from_second_0*/) const override {
     return {.result = run(task)};
