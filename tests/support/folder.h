@@ -47,4 +47,16 @@ class Folder {
   std::string path_;
 };
 
+// The one file in a directory of findings whose name ends in this way, such as "-seed-1.json".
+inline std::string trace_in(const std::string& directory, const std::string& ending) {
+  std::vector<std::string> found;
+  for (const auto& entry : std::filesystem::directory_iterator(directory)) {
+    if (entry.path().string().ends_with(ending)) {
+      found.push_back(entry.path());
+    }
+  }
+  EXPECT_EQ(found.size(), 1U) << directory << "/*" << ending;
+  return found.empty() ? "" : found.front();
+}
+
 }  // namespace support

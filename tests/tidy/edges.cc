@@ -222,7 +222,7 @@ const Module kModules[] = {
     {"properties/lottery/reference",
      {"system/lottery/protocol", kCodec, kParse, "system/env/event.h", "system/env/lookup.h",
       "system/store/database.h", "system/input/format.h"},
-     {"openssl"}},
+     {"openssl", "xxhash.h"}},
     {"properties/lottery/evidence",
      {"properties/lottery/reference", "system/lottery/protocol", "system/env",
       "system/probe", "system/raft", "system/store", "system/rpc", "system/replica",
@@ -405,7 +405,7 @@ Findings check_links(const std::vector<Library>& libraries) {
     std::set<std::string_view> allowed;  // folders that the library or a room of it may use
     bool ruled = false;
     for (const std::string& folder : library.folders()) {
-      if (const Module* module = find(folder)) {
+      if (const Module* module = find(module_of(folder + "/a.h"))) {
         ruled = true;
         allowed.insert(module->modules.begin(), module->modules.end());
       }
@@ -418,7 +418,7 @@ Findings check_links(const std::vector<Library>& libraries) {
     for (const std::string& dep : library.deps) {
       const auto it = folders_of_target.find(dep);
       if (it != folders_of_target.end() && std::ranges::none_of(it->second, [&](const auto& used) {
-            return allowed.contains(used);
+            return allowed.contains(module_of(used + "/a.h")) || allowed.contains(used);
           })) {
         findings.push_back("target " + library.name + " may not link " + dep);
       }

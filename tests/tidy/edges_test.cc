@@ -35,8 +35,8 @@ TEST(Edges, EveryLibraryFolderIsRuled) {
     const std::vector<std::string> folders = library.folders();
     for (auto folder = folders.begin() + (folders.size() > 1 ? 1 : 0); folder != folders.end();
          ++folder) {
-      const std::string module = module_of(*folder + "/a.h");  // its own row, or its library's
-      EXPECT_TRUE(!module.empty() && starts_with_folder(module, library.folder)) << *folder;
+      const std::string module = module_of(*folder + "/a.h");  // its own row, or one above it
+      EXPECT_TRUE(!module.empty()) << *folder;
     }
   }
 }

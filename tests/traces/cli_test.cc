@@ -132,12 +132,12 @@ TEST(Report, JsonHasTheDocumentedMembers) {
 TEST(Report, JsonOfASweepHasTheDocumentedMembers) {
   const Json json = run_holds(small(), {"--seeds", "1..3"});
   for (const char* member :
-       {"version", "program", "commit", "scenario", "runs", "failed", "diverged", "interrupted",
-        "wall_s", "purchases", "faults", "probes", "properties"}) {
+       {"seeds", "events", "faults", "repeated", "probes", "violated", "findings", "too_rare",
+        "blind_spots", "conclusion", "exit_code"}) {
     EXPECT_TRUE(json.contains(member)) << member;
   }
-  EXPECT_EQ(json["runs"], 3);
-  EXPECT_EQ(json["failed"], 0);
+  EXPECT_EQ(json["seeds"], 3);
+  EXPECT_EQ(json["findings"], Json::array());
 }
 
 TEST(Report, ProbesOfASweepAreTheSumOfItsRuns) {
@@ -162,10 +162,10 @@ TEST(Report, AMissedQuotaHasACodeOfItsOwn) {
   };
   const Ended reached = sweep("ledger.asked_while_not_leading", 1);
   EXPECT_EQ(reached.code, cli::kHolds) << reached.out;
-  EXPECT_NE(reached.out.find("Quota          reached"), std::string::npos);
+  EXPECT_EQ(reached.out.find("Too rare"), std::string::npos);
   const Ended missed = sweep("raft.membership_changed", 1);
   EXPECT_EQ(missed.code, cli::kQuotaMissed) << missed.out;
-  EXPECT_EQ(after(missed.out, "QUOTA MISSED   "),
+  EXPECT_EQ(after(missed.out, "Too rare       "),
             "raft.membership_changed: reached 0 times of at least 1");
   const Ended unknown = sweep("raft.no_such", 1);
   EXPECT_EQ(unknown.code, cli::kUsage);
@@ -203,7 +203,7 @@ TEST(Report, RepeatCheckTellsEquality) {
   const Ended sweep =
       run_drawproof({"run", "--scenario", scenario, "--seeds", "1..2", "--repeat-check"});
   EXPECT_EQ(sweep.code, 0);
-  EXPECT_NE(sweep.out.find("each repeated with the same digest"), std::string::npos);
+  EXPECT_NE(sweep.out.find("2 runs, each with the same digest"), std::string::npos);
 }
 
 TEST(Report, DigestsOfASweepAreThoseOfItsRuns) {
@@ -390,7 +390,7 @@ TEST(Interrupt, JsonIsWholeToo) {
       run_program(drawproof(), {"run", "--scenario", "quick", "--json", "--seeds", "1..100000000"},
                   SIGINT, milliseconds(500));
   EXPECT_EQ(sweep.code, 130);
-  EXPECT_EQ(json_of(sweep)["interrupted"], true);
+  EXPECT_EQ(json_of(sweep)["exit_code"], 130);
 }
 
 TEST(Interrupt, AKillLeavesNothingBehind) {

@@ -92,7 +92,7 @@ TEST_F(PlantedBugs, TheirOwnProgramNamesNoDemo) {
   EXPECT_FALSE(mentions(replayed.out, "tests/demo")) << replayed.out;
 }
 
-TEST(TraceOfAPlantedBug, ReplayAndExplainNameTheDemo) {
+TEST(TraceOfAPlantedBug, ReplayNamesTheDemoAndExplainTheBug) {
   const Folder folder;
   const Ended replayed = run_drawproof({"replay", "--quiet", kTraceOfM25});
   EXPECT_EQ(replayed.code, 0);
@@ -102,7 +102,7 @@ TEST(TraceOfAPlantedBug, ReplayAndExplainNameTheDemo) {
     const Ended explained = run_drawproof(
         {"explain", kTraceOfM25, "--budget", budget, "--output", folder.file("small.json")});
     EXPECT_NE(explained.code, 0);
-    EXPECT_TRUE(mentions(explained.err, "`tests/demo M25`")) << explained.err;
+    EXPECT_TRUE(mentions(explained.err, "planted bug M25")) << explained.err;
   }
 }
 

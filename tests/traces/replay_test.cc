@@ -123,8 +123,8 @@ TEST(SaveTrace, AFailureOfTheRunIsTheExitCode) {
   const Ended ended =
       run_with_small_files("trap '' XFSZ; ", folder.path() + "/t.json", stuck_scenario(folder));
   EXPECT_EQ(ended.code, 3) << ended.out;
-  // One for the trace, and one for the report, whose file is too small, too.
-  EXPECT_EQ(lines_in(ended.err), 2u) << ended.err;
+  // For the trace, the finding, and the report, whose file is too small, too.
+  EXPECT_EQ(lines_in(ended.err), 3u) << ended.err;
   EXPECT_EQ(folder.list(), std::vector<std::string>{"stuck.json"});
 }
 

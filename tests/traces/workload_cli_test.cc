@@ -34,9 +34,10 @@ TEST(WorkloadCommand, NobodyIsAUniverseToo) {
   const Folder folder;
   const std::string empty = folder.write("w.json", "{\"version\": 1, \"users\": []}");
   const Ended none =
-      run_drawproof({"run", "--scenario", "quick", "--seeds", "1..2", "--workload", empty});
+      run_drawproof({"run", "--scenario", "quick", "--seeds", "1..2", "--workload", empty, "--json"});
   EXPECT_EQ(none.code, 0) << none.out;
-  EXPECT_NE(none.out.find("\nPurchases     \n"), std::string::npos) << none.out;
+  const Ended usual = run_drawproof({"run", "--scenario", "quick", "--seeds", "1..2", "--json"});
+  EXPECT_LT(faults::Json::parse(none.out).at("events"), faults::Json::parse(usual.out).at("events"));
 }
 
 }  // namespace

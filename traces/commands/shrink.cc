@@ -11,6 +11,7 @@
 #include "traces/terminal/words.h"
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 
 namespace commands {
 namespace {
@@ -43,7 +44,9 @@ int run_shrink(const runs::System& system, ShrinkCommand command) {
   std::map<std::size_t, std::string> by_size;
   for (const std::string& file : command.files) {
     const std::string out = command.out.empty() ? small_file(file) : command.out;
-    const bool replaces = may_replace(out, FileKind::trace, command.force);
+    std::error_code ignored;
+    const bool replaces = command.force || (is_own_file(out, FileKind::trace) &&
+                                            !std::filesystem::equivalent(out, file, ignored));
     if (const auto small = shrink_file(system, file, out, replaces, command.search)) {
       traces::say("{}\n", small->report);
       by_size.emplace(parts_of(small->trace), out);

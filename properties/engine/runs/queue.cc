@@ -94,7 +94,13 @@ void Queue::note_end(EndedJob job) {
   }
   fuzz::Task second = *task;
   second.second = true;
-  seed_jobs_.read_answer(std::exchange(slot.has_ended, true) ? second : *task, std::move(job), run);
+  if (std::exchange(slot.has_ended, true)) {
+    run.done.second = seed_jobs_.read_answer(second, std::move(job)).ending;
+  } else {
+    SeedJobs::Answer answer = seed_jobs_.read_answer(*task, std::move(job));
+    run.done.first = std::move(answer.ending);
+    run.seen = std::move(answer.seen);
+  }
   slot.is_due = run.done.complete();
   if (!slot.is_due) {
     start(run.number, seed_jobs_.job_for(second));

@@ -62,19 +62,16 @@ void SeedJobs::prepare(const fuzz::Task& task) {
                     (!task.aimed && checked_start_ups_.insert(*prepared.start_up).second));
 }
 
-void SeedJobs::read_answer(const fuzz::Task& task, EndedJob job, Run& run) const {
+SeedJobs::Answer SeedJobs::read_answer(const fuzz::Task& task, EndedJob job) const {
   const aim::Targets* const targets =
       task.aimed && system_.about.aiming ? &system_.about.aiming->scenes.at(task.scene) : nullptr;
   std::optional<PlayedSeed> played =
       job.answer ? played_seed_from(*job.answer, task, targets) : std::nullopt;
-  fuzz::Ending ending = ending_of(
-      task, played ? std::optional(std::move(played->result)) : std::nullopt, std::move(job));
-  if (task.second) {
-    run.done.second = std::move(ending);
-  } else {
-    run.done.first = std::move(ending);
-    run.seen = played ? std::move(played->seen) : std::nullopt;
+  if (!played) {
+    return {.ending = ending_of(task, std::nullopt, std::move(job)), .seen = {}};
   }
+  return {.ending = ending_of(task, std::move(played->result), std::move(job)),
+          .seen = std::move(played->seen)};
 }
 
 fuzz::Ending ending_of(const fuzz::Task& task, std::optional<fuzz::Result> result, EndedJob job) {

@@ -25,8 +25,11 @@ class SeedJobs {
   SeedJobs(const System& system, Repeats repeats) : system_(system), repeats_(repeats) {}
 
   Job job_for(const fuzz::Task& task);
-  // Fills in Run::done and Run::seen.
-  void read_answer(const fuzz::Task& task, EndedJob job, Run& run) const;
+  struct Answer {
+    fuzz::Ending ending;
+    std::optional<aim::Seen> seen;
+  };
+  Answer read_answer(const fuzz::Task& task, EndedJob job) const;
 
  private:
   void prepare(const fuzz::Task& task);

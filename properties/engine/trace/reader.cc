@@ -17,7 +17,7 @@ std::string element(const std::string& where, const char* list, std::size_t inde
 
 void check_format(Fields& fields) {
   if (fields.text("format") == kPathFormat) {
-    fields.fail("format", "a trace, but this is a path of `prove`, which `replay` explains");
+    throw InputError(fields.path("format") + ": expected a trace, got a path of `prove`; `replay` explains it");
   }
   if (fields.text("format") != kFormat) {
     fields.fail("format", "\"" + std::string(kFormat) + "\"");

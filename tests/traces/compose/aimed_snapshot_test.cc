@@ -95,8 +95,8 @@ TEST_F(AimedSnapshots, TheTraceOfALateFailureReplays) {
   expect({"test", "compose.yaml", "--seeds", "1..1", "--aim", "99"}, 1, {"2 faults are enough"});
   const std::string findings =
       std::filesystem::directory_iterator(folder_.file("findings"))->path();
-  for (const char* const trace : {"/seed-1.json", "/seed-1.small.json"}) {
-    expect({"replay", findings + trace, "--verify"}, 1, {"twice"});
+  for (const char* const trace : {"-seed-1.json", "-seed-1.small.json"}) {
+    expect({"replay", support::trace_in(findings, trace), "--verify"}, 1, {"twice"});
   }
 }
 

@@ -250,7 +250,7 @@ TEST_F(Aimed, TheSearchFindsABlindRetryAndItsTraceSurvivesAnEdit) {
          {"Found by run 4 of the aimed search", "1 fault is enough",
           "POST /orders/1 → 200 {ok} (the answer is lost)", "loses the answer", "\n+ ",
           "POST /orders/1", "Aimed"});
-  const std::string trace = findings() + "/seed-1.small.json";
+  const std::string trace = support::trace_in(findings(), "-seed-1.small.json");
   expect({"replay", trace, "--verify"}, 1);
   folder_.write("buyer.py", std::string(kAsk) + "ask('GET /news'); time.sleep(0.7)\n" + buyer);
   expect({"replay", trace}, 1, {"loses the answer", "once"});
@@ -381,7 +381,7 @@ TEST_F(Aimed, AFirstRunThatFailsIsTheFinding) {
   const Ended ended = expect({"test", "compose.yaml"}, 1,
                              {"Found by a run without faults", "It fails without faults"});
   EXPECT_FALSE(has(ended.out, "Aimed"));
-  expect({"replay", findings() + "/seed-1.json", "--verify"}, 1);
+  expect({"replay", support::trace_in(findings(), "-seed-1.json"), "--verify"}, 1);
 }
 
 TEST_F(Aimed, BadKeysAreRefused) {

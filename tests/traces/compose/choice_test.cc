@@ -106,10 +106,12 @@ TEST_F(SystemChoice, EachFindingOfADatabaseGetsTheCommandOfItsOwnSystem) {
 TEST_F(SystemChoice, NeitherAFindingNorATemporaryFileReplacesAFileOfSomebodyElse) {
   top_ = "name: shop\n";
   client("a", "exit 1");
-  std::filesystem::create_directories(folder_.file("findings/shop"));
-  folder_.write("findings/shop/seed-1.json", "mine");
-  expect({"test", "compose.yaml"}, 2, {"seed-1.json exists and is no trace"});
-  EXPECT_EQ(read("findings/shop/seed-1.json"), "mine");
+  expect({"test", "compose.yaml"}, 1);
+  const std::string trace = support::trace_in(folder_.file("findings/shop"), "-seed-1.json")
+                                .substr(folder_.path().size() + 1);
+  folder_.write(trace, "mine");
+  expect({"test", "compose.yaml"}, 1, {"seed-1.json exists and is no trace"});
+  EXPECT_EQ(read(trace), "mine");
   folder_.write("trace.json.part", "mine");
   expect({"test", "compose.yaml", "--seed", "1", "--save-trace", "trace.json"}, 1);
   EXPECT_EQ(read("trace.json.part"), "mine");

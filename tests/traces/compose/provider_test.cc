@@ -48,7 +48,8 @@ TEST_F(Provider, CallsUnderTlsAreAimedAtAndReplay) {
   top_ = "name: shop\n";
   expect({"test", "--aim", "10", "--seeds", "1..1"}, 1,
          {"nobody pays twice", "shop → bank  POST /v1/payment_intents {amount=1200}"});
-  expect({"replay", "findings/shop/seed-1.json", "--verify"}, 1);
+  expect({"replay", support::trace_in(folder_.file("findings/shop"), "-seed-1.json"), "--verify"},
+         1);
 }
 
 TEST_F(Provider, AClientThatDoesNotTrustItGetsAHint) {

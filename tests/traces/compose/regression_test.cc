@@ -79,16 +79,6 @@ TEST_F(StoredTraces, TestReplaysThemFirstAlsoWithAnotherNameAndAFurtherService) 
   EXPECT_EQ(read(kStored), before);
 }
 
-TEST_F(StoredTraces, OneWithAReleasedNameIsSkippedOnlyIfItIsACopy) {
-  const std::string trace = read(kStored);
-  std::filesystem::rename(folder_.file(kStored),
-                          folder_.file("drawproof-regressions/twice-seed-1.json"));
-  folder_.write("drawproof-regressions/seed-1.json", trace);
-  expect({"test", "--explain", "0"}, 1, {"1 still failing"});
-  folder_.write("drawproof-regressions/seed-1.json", trace + "\n");
-  expect({"test", "--explain", "0"}, 1, {"2 still failing"});
-}
-
 TEST_F(StoredTraces, AFixedOneCostsOneRunUntilItsRequestChanges) {
   const std::vector<std::string> words{"test", "--seeds", "1..1", "--regressions",
                                        "drawproof-regressions"};

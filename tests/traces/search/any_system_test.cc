@@ -48,7 +48,8 @@ class AnySystem : public testing::Test {
     options.aimed_runs = 20;
     EXPECT_EQ(sweep(kWrong, options), 1) << out_;
     std::filesystem::create_directory(folder_.file("stored"));
-    std::filesystem::copy(folder_.file("findings/toy/seed-1.json"), folder_.file("stored"));
+    std::filesystem::copy(support::trace_in(folder_.file("findings/toy"), "-seed-1.json"),
+                          folder_.file("stored/seed-1.json"));
     return folder_.file("stored");
   }
 

@@ -46,22 +46,22 @@ TEST_F(Program, ASweepThatHolds) {
 TEST_F(Program, AFailureIsKeptExplainedShownAndDrawn) {
   EXPECT_EQ(run(Bug::spoils, {"run", "--seeds", "3..5", "--findings", findings_}), 1) << out_;
   EXPECT_TRUE(printed("0 faults and 1 step are enough")) << out_;
-  const std::string trace = findings_ + "/shop/seed-3.small.json";
+  const std::string trace = findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.small.json";
   EXPECT_TRUE(printed("shop view " + commands::quoted(trace))) << out_;
   EXPECT_EQ(run(Bug::spoils, {"replay", trace}), 1) << err_;
   EXPECT_TRUE(printed("VIOLATED")) << out_;
   EXPECT_EQ(run(Bug::none, {"replay", trace}), 1) << "the step itself says what is wrong";
   EXPECT_EQ(run(Bug::spoils, {"view", trace}), 0) << err_;
-  EXPECT_TRUE(std::filesystem::exists(findings_ + "/shop/seed-3.small.html"));
+  EXPECT_TRUE(std::filesystem::exists(findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.small.html"));
   EXPECT_EQ(run(Bug::spoils, {"shrink", trace, "-o", findings_ + "/again.json"}), 0) << err_;
 }
 
 TEST_F(Program, ATraceIsExportedAndCompared) {
   ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..4", "--findings", findings_}), 1) << out_;
-  const std::string trace = findings_ + "/shop/seed-3.json";
+  const std::string trace = findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.json";
   for (const char* format : {"jsonl", "chrome", "shiviz"}) {
     EXPECT_EQ(run(Bug::spoils, {"export", trace, "--format", format}), 0) << err_;
-    const std::string file = findings_ + "/shop/seed-3." + format;
+    const std::string file = findings_ + "/shop/goods-stay-fresh-1e7d-seed-3." + format;
     EXPECT_GT(std::filesystem::file_size(file), 1000) << file;
     const std::vector<std::string> start{"export", trace, "--format", format, "--until", "1"};
     const auto whole = std::filesystem::file_size(file);
@@ -79,19 +79,19 @@ TEST_F(Program, ATraceIsExportedAndCompared) {
   EXPECT_TRUE(printed("0 faults and 1 step are enough")) << out_;
   EXPECT_EQ(run(Bug::spoils, {"diff", trace, trace}), 0) << err_;
   EXPECT_TRUE(printed("both are the same, event by event")) << out_;
-  EXPECT_EQ(run(Bug::spoils, {"diff", findings_ + "/shop/seed-3.small.json", trace}), 0) << err_;
+  EXPECT_EQ(run(Bug::spoils, {"diff", findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.small.json", trace}), 0) << err_;
   EXPECT_TRUE(printed("+ {")) << out_;
-  EXPECT_TRUE(printed("the runs part here: ")) << out_;
+  EXPECT_TRUE(printed("the runs part at event ")) << out_;
 }
 
 TEST_F(Program, ATraceHasOtherFuturesAndIsVerified) {
   const std::string folder = findings_ + "/futures";
   ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..4", "--findings", folder}), 1) << out_;
-  const std::string trace = folder + "/shop/seed-3.json";
+  const std::string trace = folder + "/shop/goods-stay-fresh-1e7d-seed-3.json";
   ASSERT_EQ(run(Bug::spoils, {"explain", trace, "--json"}), 0) << err_;
   const faults::Json last = faults::Json::parse(out_).at("futures").back();
   EXPECT_GT(last.at("failed"), 0);
-  EXPECT_EQ(run(Bug::spoils, {"shrink", trace, folder + "/shop/seed-4.json"}), 0) << err_;
+  EXPECT_EQ(run(Bug::spoils, {"shrink", trace, folder + "/shop/goods-stay-fresh-1e7d-seed-4.json"}), 0) << err_;
   EXPECT_TRUE(printed("seed-4.small.json")) << out_;
 
   EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--verify", "--quiet"}), 1) << out_;
@@ -133,29 +133,33 @@ TEST_F(Program, ACampaignKeepsAndReportsWhatItFinds) {
   std::vector<std::string> elsewhere = campaign;
   elsewhere[4] = "100";
   EXPECT_EQ(run(Bug::none, elsewhere), 1) << "the trace of the earlier finding still fails";
-  const std::string earlier = findings_ + "/shop/seed-8.small.json";
+  const std::string earlier = findings_ + "/shop/goods-stay-fresh-1e7d-seed-8.small.json";
   EXPECT_TRUE(printed("shop replay " + commands::quoted(earlier))) << out_;
 }
 
-TEST_F(Program, AnotherFailureOfASeedKeepsTheEarlierTrace) {
-  const std::vector<std::string> words{"run", "--seeds", "3..3", "--findings", findings_};
-  ASSERT_EQ(run(Bug::spoils, words), 1) << out_;
-  const std::string released = findings_ + "/shop/seed-3.json";
-  faults::Json earlier = faults::read_json_file(released);
-  earlier["verdict"]["property"] = "goods are paid";
-  std::ofstream(released) << earlier.dump();
-  ASSERT_EQ(run(Bug::spoils, words), 1) << out_;
-  EXPECT_EQ(faults::read_json_file(released).at("verdict").at("property"), "goods stay fresh");
-  int kept = 0;  // the trace, and its small version
+TEST_F(Program, AFailureHasOneTraceAndItsSmallVersion) {
+  ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..3", "--findings", findings_}), 1) << out_;
+  std::set<std::string> names;
   for (const auto& file : std::filesystem::directory_iterator(findings_ + "/shop")) {
-    kept += file.path().filename().string().starts_with("goods-are-paid-") ? 1 : 0;
+    names.insert(file.path().filename());
   }
-  EXPECT_EQ(kept, 2);
+  EXPECT_EQ(names, (std::set<std::string>{"goods-stay-fresh-1e7d-seed-3.json",
+                                          "goods-stay-fresh-1e7d-seed-3.small.json"}));
+}
+
+TEST_F(Program, AFileOfSomebodyElseIsReplacedOnlyByForce) {
+  ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..3", "--findings", findings_}), 1) << out_;
+  const std::string trace = findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.json";
+  const std::string notes = findings_ + "/notes.txt";
+  std::ofstream(notes) << "mine";
+  EXPECT_EQ(run(Bug::spoils, {"view", trace, "-o", notes}), 2);
+  EXPECT_EQ(std::filesystem::file_size(notes), 4U);
+  EXPECT_EQ(run(Bug::spoils, {"view", trace, "-o", notes, "--force"}), 0) << err_;
 }
 
 TEST_F(Program, AReplayBreaksAndPrintsJson) {
   ASSERT_EQ(run(Bug::spoils, {"run", "--seeds", "3..3", "--findings", findings_}), 1) << out_;
-  const std::string trace = findings_ + "/shop/seed-3.json";
+  const std::string trace = findings_ + "/shop/goods-stay-fresh-1e7d-seed-3.json";
   EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "shop:trial.told:2"}), 0) << out_;
   EXPECT_TRUE(printed("Stopped ") && printed("event 2 of all") && !printed("VIOLATED")) << out_;
   EXPECT_EQ(run(Bug::spoils, {"replay", trace, "--break", "violation", "--json"}), 1) << out_;

@@ -75,7 +75,8 @@ TEST_F(Statuses, OneDefectIsOneFinding) {
 
 TEST_F(Statuses, AFindingIsNewThenStillFailingThenFixedThenNewAgain) {
   EXPECT_EQ(job(true).at("findings").at(0).at("status"), "new");
-  EXPECT_NE(err_.find("New            the sum is right in till: " + folder_.file("f/till/seed-")),
+  EXPECT_NE(err_.find("New            the sum is right in till: " +
+                      folder_.file("f/till/the-sum-is-right-")),
             std::string::npos)
       << err_;
   EXPECT_NE(page(true).find("1 new, 0 still failing, 0 fixed"), std::string::npos);

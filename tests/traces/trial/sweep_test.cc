@@ -75,7 +75,7 @@ TEST(Sweep, TwoRunsThatDifferAreAFindingThatNamesTheEvent) {
   const trial::Swept swept = sweep(Bug::by_address, 3, 100);
   ASSERT_EQ(swept.findings.size(), 1u);
   EXPECT_EQ(swept.findings.front().cause.kind, Kind::non_determinism);
-  EXPECT_NE(swept.findings.front().message.find("shop: event of a service"), std::string::npos)
+  EXPECT_NE(swept.findings.front().message.find("shop, event of a service"), std::string::npos)
       << swept.findings.front().message;
 }
 

@@ -22,6 +22,7 @@ int run_program_of(runs::System& system, const Chosen& chosen, const std::string
   const Choose choose = [&chosen](const Clues& /*clues*/) { return chosen; };
   add_live(replay_command(program, choose, options.shown, action), options.shown);
   CLI::App& explain = explain_command(program, choose, action);
+  explain.get_option("--budget")->default_val(default_shrink_budget(system.about));
   explain.add_option("--called-as", system.about.program)->group("");
   shrink_command(program, choose, action)
       .get_option("--budget")

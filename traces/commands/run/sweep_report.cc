@@ -142,10 +142,15 @@ int report_sweep(const SweptSystem& tested, const RunOptions& options, const Swe
   }
   const traces::Conclusion conclusion = evidence.conclusion(end.code);
   if (options.shown.json) {
-    faults::Json json{{"seeds", swept.seeds},     {"events", swept.events},
-                      {"faults", swept.faults},   {"findings", findings},
-                      {"too_rare", swept.missed}, {"exit_code", conclusion.exit_code},
-                      {"probes", swept.hits},     {"violated", violated_json(swept)}};
+    faults::Json json{{"seeds", swept.seeds},
+                      {"events", swept.events},
+                      {"faults", swept.faults},
+                      {"findings", findings},
+                      {"too_rare", swept.missed},
+                      {"exit_code", conclusion.exit_code},
+                      {"repeated", swept.repeated},
+                      {"probes", swept.hits},
+                      {"violated", violated_json(swept)}};
     std::set<std::string> violated;
     for (const search::Finding& finding : swept.findings) {
       violated.insert(finding.cause.property);
@@ -168,11 +173,15 @@ int report_sweep(const SweptSystem& tested, const RunOptions& options, const Swe
     traces::say("Stored traces  {} still failing, {} fixed, {} could not be reproduced\n",
                 count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
-  traces::say("Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}{}{}",
-              seeds_in_words(swept, end), end.took_s, swept.events, swept.faults,
-              row_of_probes(system.about.probes, swept.hits),
-              options.is_verbose ? row_of_unreached(system.about.probes, swept.hits) : "",
-              rows_of(evidence), rows_of(conclusion));
+  traces::say(
+      "Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}{}{}{}", seeds_in_words(swept, end),
+      end.took_s, swept.events, swept.faults,
+      options.repeats_all
+          ? fmt::format("Repeated       {} runs, each with the same digest\n", swept.repeated)
+          : "",
+      row_of_probes(system.about.probes, swept.hits),
+      options.is_verbose ? row_of_unreached(system.about.probes, swept.hits) : "",
+      rows_of(evidence), rows_of(conclusion));
   return conclusion.exit_code;
 }
 

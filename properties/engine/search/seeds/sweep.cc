@@ -8,6 +8,7 @@ namespace search {
 void add(Swept& to, Swept more) {
   to.events += more.events;
   to.faults += more.faults;
+  to.repeated += more.repeated;
   to.undecided_runs += more.undecided_runs;
   traces::add(to.blind_spots, more.blind_spots);
   for (const auto& [probe, times] : more.hits) {

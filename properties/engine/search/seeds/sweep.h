@@ -55,6 +55,7 @@ struct Swept {
   std::string found_by = {};  // that of the first finding that has one
   traces::BlindSpots blind_spots = {};
   std::uint64_t undecided_runs = 0;               // as in fuzz::Evidence
+  std::uint64_t repeated = 0;                     // runs that were made twice, with the same result
   fuzz::Counts hits = {};                         // how often each probe was reached, in all runs
   std::map<std::string, Violated> violated = {};  // by property
 };

@@ -1,5 +1,7 @@
 #include "properties/engine/search/seeds/tally.h"
 
+#include <algorithm>
+
 namespace search {
 namespace {
 
@@ -38,6 +40,11 @@ void count_failure(Finding& finding, const fuzz::Failure& failure, const fuzz::E
 
 void Tally::add(const fuzz::Done& run, const std::vector<fuzz::Failure>& failures) {
   ++runs_;
+  const auto differs = [](const fuzz::Failure& it) {
+    return it.cause.kind == fuzz::Kind::non_determinism;
+  };
+  swept_.repeated +=
+      run.second && run.second->result && std::ranges::none_of(failures, differs) ? 1 : 0;
   if (run.first.result) {
     count_run(swept_, run.first.task.seed, *run.first.result);
   }
