@@ -21,6 +21,21 @@ usage_if_asked() {
 
 configure() { cmake --preset release -Wno-dev >/dev/null; }
 
+stage_names() { awk '!/^#/ {print $2}' tests/stages/table.txt; }
+
+ctest_options=(--parallel "$jobs" --output-on-failure --no-tests=error)
+
+# run_tests OPTION...: CTest. Prints the stages and the tests that do not pass, and then "N passed, M failed, K skipped".
+run_tests() {
+  local log="$build/ctest.log" code=0
+  ctest --test-dir "$build" -C Stages "${ctest_options[@]}" "$@" | tee "$log" |
+    awk '/^ +Start +[0-9]+: / || (/ Passed +[0-9.]+ sec$/ && !/: stage[.]/) {next} {sub(/ [.][.][.]+/, " "); print; fflush()}' ||
+    code=1
+  awk '!/^ *[0-9]+\/[0-9]+ +Test +#/ {next} / Passed +[0-9.]+ sec$/ {++p; next} /[*][*][*]Skipped/ {++s; next} {++f}
+    END {print p + 0 " passed, " f + 0 " failed, " s + 0 " skipped"}' "$log"
+  return "$code"
+}
+
 # build_targets TARGET...: in CI a warning is an error. Elsewhere it is not: a newer compiler may know new ones.
 build_targets() {
   local log="$build/build-$1.log"

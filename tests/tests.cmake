@@ -195,8 +195,7 @@ add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
 set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_nightly TIMEOUT 600)
-add_test(NAME nightly_schedule COMMAND ${PROJECT_SOURCE_DIR}/tests/schedule_test)
-set_tests_properties(nightly_schedule PROPERTIES LABELS unit TIMEOUT 120)
+include(tests/stages/stages.cmake)
 add_test(NAME linters COMMAND ${PROJECT_SOURCE_DIR}/tests/linters/test)
 set_tests_properties(linters PROPERTIES LABELS slow_nightly TIMEOUT 600 SKIP_RETURN_CODE 77)
 if(NOT DRAWPROOF_SANITIZE)
@@ -210,14 +209,6 @@ if(TARGET drawproof)
   # COST: the longest ones start first.
   set_tests_properties(determinism_between_processes PROPERTIES LABELS determinism TIMEOUT 900
     COST 500)
-  # The matrix builds the program four times: only with `ctest -C Matrix -L determinism`.
-  foreach(preset dev clang asan clang-asan)
-    add_test(NAME determinism_${preset} CONFIGURATIONS Matrix
-      COMMAND ${PROJECT_SOURCE_DIR}/tests/matrix ${preset} $<TARGET_FILE:drawproof>
-              ${PROJECT_SOURCE_DIR}/build/matrix/${preset})
-    set_tests_properties(determinism_${preset} PROPERTIES LABELS determinism TIMEOUT 1800
-      RUN_SERIAL ON)
-  endforeach()
 endif()
 
 include(tests/simnet/subjects/libraft/libraft.cmake)
@@ -261,15 +252,7 @@ if(DRAWPROOF_BUGS)
             ${PROJECT_BINARY_DIR}/shrink_bugs
     USES_TERMINAL)
   add_dependencies(shrink_bugs bugs)
-  # Builds every planted bug with clang, too: only with `ctest -C Matrix -R planted_bugs_elsewhere`.
-  add_test(NAME planted_bugs_elsewhere CONFIGURATIONS Matrix
-    COMMAND ${PROJECT_SOURCE_DIR}/tests/replay_bugs ${PROJECT_BINARY_DIR}/bugs
-            ${PROJECT_SOURCE_DIR}/build/matrix/clang ${PROJECT_BINARY_DIR}/replay_bugs)
-  set_tests_properties(planted_bugs_elsewhere PROPERTIES LABELS bugs TIMEOUT 3600 RUN_SERIAL ON)
 endif()
-add_test(NAME consumer
-  COMMAND ${PROJECT_SOURCE_DIR}/tests/e2e/consumer/run ${PROJECT_BINARY_DIR})
-set_tests_properties(consumer PROPERTIES LABELS consumer TIMEOUT 3600 COST 1000)
 if(EXISTS "${MUTANT_CATALOGUE}")
   include(tests/mutants.cmake)
 endif()

@@ -1,4 +1,4 @@
-# tests/nightly, each stage on a machine of its own.
+# tests/nightly, each stage on a machine of its own. On Sundays also the weekly stages.
 name: nightly
 on:
   schedule:
@@ -14,7 +14,9 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - id: list
-        run: echo "names=$(tests/nightly --list | cut -d ' ' -f 1 | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
+        run: |
+          names="$(tests/nightly --list | awk -v day="$(date +%u)" '$1 == "nightly" || ($1 == "weekly" && day == 7) {print $2}')"
+          echo "names=$(jq -cRn '["slow_nightly", inputs]' <<<"$names")" >>"$GITHUB_OUTPUT"
   stage:
     needs: stages
     runs-on: ubuntu-latest

@@ -1,76 +1,14 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2034,SC2154  # tests/nightly reads `stages`, and sets `build` and `is_large`
-# To be sourced by tests/nightly: its stages. A function of each name follows the table.
-
-# The name, the budget in minutes on two processors, and what it does. tests/schedule_test keeps the sum within four
-# hours. A stage of at most ten minutes is also part of a slice, so with SEED=1 it must not depend on chance.
-stages=(
-  "unit             7 half of the slowest unit tests, and 75 seeds in two environments"
-  "other_unit      10 the other half, and 500 generated universes"
-  "sweeps           4 sweeps of the scenarios of the core, with their quotas of rare situations"
-  "feature_sweeps   4 the same for payments, limits, the archive and the website, and a seed of each other scenario"
-  "planted          2 every planted bug is caught"
-  "prove            3 prove with its default bounds"
-  "docs             4 the commands of the README, the tutorials and the guides"
-  "workflows        1 the linters of the CI templates, which need micromamba"
-  "properties       4 every RapidCheck property, with a fresh seed"
-  "decoders         2 libFuzzer on the decoders of HTTP, PostgreSQL, MySQL and Redis"
-  "fuzz             5 300 fresh seeds of the scenario mixed, and two of every scenario"
-  "coverage        14 the lines and branches that 1,000 seeds of fuzz execute"
-  "bugs            16 each stored seed holds without its bug; bugs do not show without their faults; most explanations show them"
-  "causes           6 explanations name exactly the faults that are needed, for half of the planted bugs that need one"
-  "proofs          14 larger bounds of prove, a share of the pairs of faults, and the planted bugs that it must find"
-  "generated_bugs   5 the generated universes alone catch each planted bug of S1 to S4; with --large, fuzz catches missing guards"
-  "demos            4 tests/demo with a crash, non-determinism, a bug that only its scenario shows, and a wrong id"
-  "release          2 ten universes with the installed program on twelve simulated machines"
-  "release_bugs     8 bugs that only the real program has"
-  "mishaps          6 40 fresh universes in which folders are emptied and backups are restored"
-  "upgrades         5 the traces of upgrades, and fresh upgrades from the latest release with and without faults"
-  "reality          3 more rounds with real processes, and fresh seeds"
-  "operations       5 real lotteries are installed, backed up, restored, reconfigured, and opened from released data"
-  "website         10 all browser suites of the lottery's website"
-  "timeline         2 the timeline page in a browser"
-  "consumer         7 the installed package, and FetchContent"
-  "other_boost      2 the installed package with another version of Boost"
-  "released         3 the Compose projects and campaigns of earlier releases"
-  "package          2 the archive and the .deb in a clean Debian"
-  "slurm            1 a campaign on Debian's Slurm, with this machine as the cluster"
-  "subjects         3 Debian's servers, and published bugs of libraries"
-  "programs         7 shells, Python, Node, nginx, PostgreSQL, Redis and etcd under faults"
-  "compose          5 drawproof test: the example shop, a failover of Redis, PostgreSQL's isolation levels and TLS; reports of the kiosk"
-  "verdicts         1 exit codes of shops on PostgreSQL, with newman, and with k6, which needs micromamba"
-  "aimed            2 a part of the usual mistakes of two shops are found, explained, and replayed after edits; the correct shops hold"
-  "rows             5 queries and named tables judge real databases, and one mistake of the box office is explained"
-  "adoption         2 the box office with buyers in k6 or Locust that never retry; k6 needs micromamba"
-  "orders           2 prove finds the races of a third of the small checkouts on four databases, and proves their fixes"
-  "false_proofs     2 a fifth of the races that hide in a statement, a schema or a server's memory are found, and their fixes proved"
-  "differential     2 orders reach the same final states as real servers, for 8 fresh programs and a twelfth of Hermitage's table"
-  "correct          4 correct shops in Python, PHP, Node, Ruby and Java hold under default faults; with --large for 100 seeds each"
-  "mongodb          1 the same for a shop on MongoDB, which needs micromamba"
-  "images           4 images like the official ones run from the .deb, as an ordinary user; one from Podman; the tutorial \"Test your images\""
-  "models           1 Compose files are merged as by Compose itself, which needs micromamba"
-  "boot             3 the benchmark of snapshots beside release 580e893b runs; with --large it gives figures, also for Vendure"
-  "search           1 the benchmark of the search runs; with --large it gives figures"
-  "instructions     1 a universe stays within the instructions of properties/budget.json"
-  "gallery          6 a quarter of the published programs as guests; the seed chooses it"
-  "sanitizers      11 ASan and UBSan: the same digests, a quarter of the fast unit tests, 50,000 damaged traces, 20 generated universes"
-  "matrix          14 the same digests with clang++, and with g++ -O0 and sanitizers; clang++ replays a quarter of the planted bugs"
-)
+# shellcheck disable=SC2154  # `run` sets `build`, `jobs` and `is_large`
+# The nightly and weekly stages of table.txt. Each is the function of its name.
 
 size() {  # USUAL LARGE
   if ((is_large)); then echo "$2"; else echo "$1"; fi
 }
 fresh_seeds() { echo "$SEED..$((SEED + $(size "$@") - 1))"; }  # USUAL LARGE: how many
 
-unit() {
-  run_ctest "$build" -L nightly -I 1,,2
-  DRAWPROOF_SEEDS=301..375 run_ctest "$build" -L determinism  # `sweeps` has the first 300
-}
-
-other_unit() {
-  run_ctest "$build" -L nightly -I 2,,2
-  run_ctest "$build" -R '^GeneratedUniverse[.]'
-}
+digests() { DRAWPROOF_SEEDS=301..375 tests/determinism "$build/drawproof" "$build/digests"; }  # `sweeps` has the first 300
+generated() { env -C "$build" ./tests_properties --gtest_filter='GeneratedUniverse.*'; }
 
 # sweep SCENARIO SEEDS OPTION...: it must reach its share of the rare situations in properties/probes.json.
 sweep() { "$build/drawproof" run --scenario "$1" --seeds "1..$2" --quota properties/probes.json "${@:3}"; }
@@ -176,7 +114,7 @@ release_bugs() {
   build_targets release_bugs
   # Chance may let a bug through 20 fresh seeds, so the default seeds are fixed. --large allows 100 fresh ones.
   jq -r '.bugs[].id' tests/e2e/release/bugs.json |
-    SEED="$(size 1 "$SEED")" SEEDS="$(size 20 100)" xargs -n 1 -P "$JOBS" tests/e2e/release/bugs "$build"
+    SEED="$(size 1 "$SEED")" SEEDS="$(size 20 100)" xargs -n 1 -P "$jobs" tests/e2e/release/bugs "$build"
 }
 
 mishaps() { release_universes mishaps "$(fresh_seeds 40 1000)"; }
@@ -232,18 +170,11 @@ compose() {
 aimed() {
   tests/traces/compose/aimed "$build" tickets "$(size 30 200)" "$(size "$((SEED % 2))/2" 0/1)"
   tests/traces/compose/aimed "$build" box-office "$(size 8 200)" "$(size "$((SEED % 8))/8" 0/1)"
-  ((!is_large)) || tests/traces/compose/aimed "$build" giftshop 200
-  ((!is_large)) || tests/traces/compose/aimed "$build" studio 200
-  ((!is_large)) || tests/traces/compose/aimed "$build" ferry 200
-  ((!is_large)) || tests/traces/compose/aimed "$build" hotel 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" market 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" grocer 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" cinema 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" rentals 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" courses 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" records 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" florist 45
-  ((!is_large)) || tests/traces/compose/aimed "$build" pharmacy 45
+  ((is_large)) || return 0
+  local shop
+  for shop in $(jq -r 'keys - ["tickets", "box-office"] | .[]' tests/traces/compose/shops.json); do
+    tests/traces/compose/aimed "$build" "$shop"
+  done
 }
 
 rows() {
@@ -319,8 +250,8 @@ sanitizers() {
   build_sanitized_tests
   # The usual 60 seeds of a replica cluster would take six minutes in this build.
   DRAWPROOF_REPLICA_SEEDS="$SEED:$(size 4 20)" \
-    run_ctest "$folder" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
-  run_ctest "$folder" -R '^TraceMutations[.]SpoiltBytes$'
+    ctest --test-dir "$folder" "${ctest_options[@]}" -L unit -LE slow -E '^GeneratedUniverse[.]' -I "$(size "$((SEED % 4 + 1)),,4" 1)"
+  ctest --test-dir "$folder" "${ctest_options[@]}" -R '^TraceMutations[.]SpoiltBytes$'
   RC_PARAMS="seed=$SEED max_success=4" "$folder/tests_properties" --gtest_filter='GeneratedUniverse.HoldsAltogether*'
 }
 
@@ -334,16 +265,3 @@ matrix() {
   mapfile -t bugs < <(share_of_bugs "$(size 4 1)" true)
   tests/replay_bugs "$build/bugs" "$PWD/build/matrix/clang" "$build/replay_bugs" "${bugs[@]}"
 }
-
-# What `sanitizers` and `matrix` build. A run of all stages does that beside the earlier ones, of which many wait or
-# leave a processor idle.
-build_other_presets() {
-  local preset
-  export JOBS=$(((jobs + 1) / 2))  # the stages compile too, and need memory for it
-  export CMAKE_BUILD_PARALLEL_LEVEL="$JOBS"
-  for preset in clang-asan $(matrix_presets); do
-    tests/matrix "$preset" - "$PWD/build/matrix/$preset"
-  done
-  build_sanitized_tests
-}
-builds_ahead() { stage "the builds of sanitizers and matrix" build_other_presets; }
