@@ -45,15 +45,20 @@ chrono::microseconds take_fraction(std::string_view& text) {
   return fraction;
 }
 
-// How far the time is ahead of UTC. PostgreSQL leaves out the minutes. Null: it is out of range.
+// How far the time is ahead of UTC. PostgreSQL leaves out the minutes, and strftime() the colon.
+// Null: it is out of range.
 std::optional<chrono::seconds> take_offset(std::string_view& text) {
   const int sign = text.starts_with('-') ? -1 : 1;
   if (!take(text, "+") && !take(text, "-")) {
-    take(text, "Z");
+    if (!take(text, "Z")) {
+      take(text, " UTC");
+    }
     return chrono::seconds(0);
   }
   const std::optional<std::string> hours = take(text, "00");
-  const std::string minutes = take(text, ":00").value_or(":00").substr(1);
+  const std::string minutes = text.starts_with(':') ? take(text, ":00").value_or(":60").substr(1)
+                                                    : take(text, "00").value_or("00");
+  take(text, ":00");  // no time zone of today has seconds
   if (!hours || *hours >= "24" || minutes >= "60") {
     return std::nullopt;
   }

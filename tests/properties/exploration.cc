@@ -59,7 +59,8 @@ std::optional<std::string> save_trace(const Case& one) {
                                             ? std::string(to_string(trace.verdict.outcome))
                                             : trace.verdict.property;
                std::filesystem::create_directories("findings/generated");
-               std::string file = "findings/generated/" + cli::trace_file_name(what, one.seed);
+               std::string file =
+                   "findings/generated/" + what + "-seed-" + std::to_string(one.seed) + ".json";
                traces::save(trace, file, true, "findings");
                return file;
              },

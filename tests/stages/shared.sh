@@ -27,6 +27,7 @@ release_universes() {
 }
 
 # scenarios SEEDS [NAME...]: all but the named ones hold with these seeds.
+# shellcheck disable=SC2016  # the inner shell expands them
 scenarios() {
   local name
   for name in $(basename -s .json properties/scenarios/*.json); do

@@ -132,12 +132,14 @@ TEST(Report, JsonHasTheDocumentedMembers) {
 TEST(Report, JsonOfASweepHasTheDocumentedMembers) {
   const Json json = run_holds(small(), {"--seeds", "1..3"});
   for (const char* member :
-       {"seeds", "events", "faults", "repeated", "probes", "violated", "findings", "too_rare",
+       {"seeds", "events", "faults", "repeated", "unchecked", "probes", "violated", "findings", "too_rare",
         "blind_spots", "conclusion", "exit_code"}) {
     EXPECT_TRUE(json.contains(member)) << member;
   }
   EXPECT_EQ(json["seeds"], 3);
   EXPECT_EQ(json["findings"], Json::array());
+  const std::set<std::string> unchecked = json["unchecked"];
+  EXPECT_TRUE(unchecked.contains("S31") && !unchecked.contains("S1")) << json["unchecked"];
 }
 
 TEST(Report, ProbesOfASweepAreTheSumOfItsRuns) {
@@ -192,6 +194,25 @@ TEST(Report, ThePlanInTheReadmeWorks) {
   const Ended ended = run_drawproof({"run", "--scenario", "quick", "--plan", plan});
   EXPECT_EQ(ended.code, cli::kHolds) << ended.err;
   EXPECT_EQ(ended.out.find("Never struck"), std::string::npos) << ended.out;
+}
+
+TEST(Report, ASweepNamesAFaultOfThePlanThatNeverStruck) {
+  const Folder folder;
+  const std::string plan = folder.write("p.json", R"({"version": 1, "faults": [
+      {"kind": "crash", "at_ms": 1000, "for_ms": 100, "hosts": ["app-1"]},
+      {"kind": "crash", "at_ms": 9000000, "for_ms": 100, "hosts": ["app-1"]}]})");
+  const Ended ended = run_drawproof({"run", "--scenario", "tiny", "--seeds", "1..2", "--plan", plan});
+  EXPECT_EQ(ended.code, cli::kHolds) << ended.err;
+  EXPECT_NE(ended.out.find("never injected"), std::string::npos) << ended.out;
+}
+
+TEST(Report, AFailureWhoseTraceCannotBeWrittenKeepsItsExitCodeAndItsCommand) {
+  const Folder folder;
+  folder.write("quick", "no directory");
+  const Ended ended = run_drawproof({"run", "--scenario", "quick", "--seeds", "1..1", "--hang-after",
+                                     "1ms", "--findings", folder.path()});
+  EXPECT_EQ(ended.code, cli::kAborted) << ended.err;
+  EXPECT_TRUE(after(ended.out, "Run it again   ").ends_with(" run --scenario quick --seed 1")) << ended.out;
 }
 
 TEST(Report, RepeatCheckTellsEquality) {

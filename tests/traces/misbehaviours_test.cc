@@ -14,6 +14,7 @@
 
 #include "properties/engine/search/aimed/aims.h"
 #include "properties/engine/search/aimed/watch.h"
+#include "properties/lottery/universe/universe.h"
 #include "traces/lottery/aim/scenes.h"
 #include "traces/lottery/aim/targets.h"
 

@@ -12,6 +12,7 @@
 #include "system/probe/threshold.h"
 #include "tests/traces/program.h"
 #include "traces/lottery/aim/targets.h"
+#include "traces/lottery/play.h"
 
 namespace scenes_test {
 namespace {

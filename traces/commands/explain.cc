@@ -238,9 +238,14 @@ std::string keep_trace(const runs::System& system, const traces::Trace& trace,
   const traces::Verdict& verdict = trace.verdict;
   const std::filesystem::path scenario = trace.scenario.value("name", std::string("scenario"));
   const fuzz::Cause cause = cause_of(verdict).value_or(fuzz::Cause());
-  return keep_finding(system,
-                      {.folder = folder / scenario.filename(), .cause = cause, .seed = trace.seed},
-                      traces::to_text(trace));
+  try {
+    return keep_finding(
+        system, {.folder = folder / scenario.filename(), .cause = cause, .seed = trace.seed},
+        traces::to_text(trace));
+  } catch (const faults::InputError& error) {
+    traces::say(stderr, "{}: {}\n", system.about.name, error.what());
+    return {};
+  }
 }
 
 std::string keep_and_explain(const runs::System& system, const std::vector<std::string>& texts,
@@ -249,13 +254,11 @@ std::string keep_and_explain(const runs::System& system, const std::vector<std::
     return {};
   }
   std::vector<std::string> files;
-  try {
-    for (const std::string& text : texts) {
-      files.push_back(keep_trace(system, system.parse(text), folder));
+  for (const std::string& text : texts) {
+    files.push_back(keep_trace(system, system.parse(text), folder));
+    if (files.back().empty()) {
+      return excuse("its trace could not be written", json);
     }
-  } catch (const faults::InputError& error) {  // the exit code must still be that of the failure
-    traces::say(stderr, "{}: {}\n", system.about.name, error.what());
-    return excuse("its trace could not be written", json);
   }
   std::string best = files.front();
   return as_an_extra(system, best, json, [&] {

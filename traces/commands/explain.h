@@ -21,7 +21,8 @@ std::string explained(const runs::System& system, const traces::Trace& trace,
 std::string keep_and_explain(const runs::System& system, const std::vector<std::string>& texts,
                              const std::string& folder, Search search, bool json = false);
 
-// Writes the trace to its file below the folder, and returns that.
+// Writes the trace to its file below the folder, and returns that. If it cannot, it prints why
+// and returns nothing, because the exit code must still be that of the failure.
 std::string keep_trace(const runs::System& system, const traces::Trace& trace,
                        const std::string& folder);
 

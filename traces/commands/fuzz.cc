@@ -86,7 +86,7 @@ class Teller {
   // is the earlier trace of the finding, which is removed.
   std::string keep_trace(const FailedRun& run, const std::string& text,
                          const std::string& replaced) {
-    const std::string trace = 
+    const std::string trace =
         text.empty() ? runs::trace_of_dead(*options_.selected, run.task, run.failure.message) : text;
     if (trace.empty()) {
       return {};

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "system/input/options.h"
 #include "system/text/text.h"
 #include "traces/compose/compose.h"
 #include "traces/fuzz/campaign_file.h"

@@ -106,7 +106,7 @@ bool is_of_scenarios(const runs::System& system, const std::string& file, const 
     }
     try {
       const traces::Trace whole = traces::read_trace_file(whole_file(file), system.about.reader);
-      const traces::Trace drawn = 
+      const traces::Trace drawn =
           runs::drawn_apart(*system.select({.scenarios = {scenario}}), {.seed = whole.seed});
       const bool is_branch = std::ranges::any_of(whole.tape, simnet::Tape::is_reseed);
       return is_of_aimed_search(whole) || (whole.scenario == drawn.scenario &&

@@ -86,7 +86,7 @@ class Campaign {
   void save_search(const std::string& mode, std::vector<Corpus>& corpora, std::uint64_t branches,
                    std::int64_t spent_us);
 
-  // Keeps Result::more of a run of the aimed search. The next flush() commits it.
+  // Keeps the call sites (aim::Seen) of a run of the aimed search. The next flush() commits it.
   void add_aimed_run(const Task& task, const std::string& seen);
   // Empty: the run is not recorded.
   std::string seen_in_aimed_run(const Task& task);

@@ -99,10 +99,6 @@ RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
   return run;
 }
 
-std::string trace_file_name(const std::string& what, std::uint64_t seed) {
-  return what + "-seed-" + std::to_string(seed) + ".json";
-}
-
 traces::Names read_scenario(const faults::Json& json, const std::string& where) {
   if (json.contains("hosts") && !json.contains("version")) {  // as trial::scenario_reader() has it
     throw faults::InputError(where +

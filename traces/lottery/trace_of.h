@@ -26,9 +26,6 @@ traces::Trace trace_of(const Recipe& recipe, const properties::Report& report);
 RunOptions recipe_of(const traces::Trace& trace, const std::string& file,
                      const std::string& called_as);
 
-// Such as "S3-seed-17.json". `what` is the violated property, or how else the run ended.
-std::string trace_file_name(const std::string& what, std::uint64_t seed);
-
 // The traces::ScenarioReader of this program.
 traces::Names read_scenario(const faults::Json& json, const std::string& where);
 

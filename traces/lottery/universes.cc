@@ -150,14 +150,8 @@ runs::Counted counted_of(const Report& report) {
 }
 
 traces::BlindSpots blind_spots_of_plan(const faults::Plan& plan, const properties::Report& report) {
-  if (!report.whole) {
-    return {};
-  }
-  traces::BlindSpots spots = blind_spots_of(plan, report.outcomes, search::Faults::given);
-  std::erase_if(spots, [](const traces::BlindSpot& it) {
-    return it.kind == traces::BlindSpot::Kind::fault_never_struck;
-  });
-  return spots;
+  return report.whole ? blind_spots_of(plan, report.outcomes, search::Faults::given)
+                      : traces::BlindSpots();
 }
 
 Universes::Universes(std::vector<RunOptions> scenarios) : scenarios_(std::move(scenarios)) {

@@ -27,7 +27,7 @@ class Universes {
 // What a sweep or campaign counts of a run.
 runs::Counted counted_of(const properties::Report& report);
 
-// For a plan of the user. A fault that never struck is no blind spot unless all are like it.
+// For a plan of the user.
 traces::BlindSpots blind_spots_of_plan(const faults::Plan& plan, const properties::Report& report);
 
 }  // namespace cli

@@ -32,7 +32,9 @@ TEST(Leases, AnIntervalNextToTheClockIsOne) {
 
 TEST(Leases, ATimeInTheNearFutureIsOne) {
   for (const std::string until :
-       {"'2026-01-01 00:00:05'", "'2026-01-01T00:00:05.000Z'", "1767225605", "1767225605000"}) {
+       {"'2026-01-01 00:00:05'", "'2026-01-01T00:00:05.000Z'", "'2026-01-01 01:00:05.000000+0100'",
+        "'2026-01-01 00:00:05+00:00:00'", "'2026-01-01 00:00:05 UTC'", "1767225605",
+        "1767225605000"}) {
     EXPECT_EQ(lease_of_sql("UPDATE locks SET until = " + until), 5000) << until;
   }
   EXPECT_EQ(lease_of_command({"GETSET", "lock", "1767225605"}), 5000);

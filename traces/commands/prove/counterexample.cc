@@ -31,10 +31,16 @@ search::Proof with_counterexample(const runs::System& system, const search::Prov
                    : repeats ? verdict.message
                              : "the run has failed once, and holds when it is made again");
   const std::string folder = how.findings + "/prove";
-  make_folder(folder, "--findings");
-  proof.file = fmt::format("{}/{}-{}.json", folder, kind,
-                           traces::hex(simnet::hash_bytes(bounds + when)).substr(0, 8));
-  traces::save(trace.value_or(recipe), proof.file, true, "--findings");
+  const std::string file = fmt::format("{}/{}-{}.json", folder, kind,
+                                       traces::hex(simnet::hash_bytes(bounds + when)).substr(0, 8));
+  try {
+    make_folder(folder, "--findings");
+    traces::save(trace.value_or(recipe), file, true, "--findings");
+  } catch (const faults::InputError& error) {  // the exit code must still be that of the failure
+    traces::say(stderr, "{}: {}\n", system.about.name, error.what());
+    return proof;
+  }
+  proof.file = file;
   proof.explanation = trace && repeats ? explained(system, *trace, proof.file) : "";
   proof.explanation +=
       fmt::format("Replay         {} replay {}\n", commands::quoted(system.about.program),

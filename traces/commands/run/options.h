@@ -20,7 +20,7 @@ struct RunOptions {
   bool repeats_all = false;
   bool stops_at_first = false;
   bool prints_digests = false;
-  bool is_verbose = false;  // a sweep names the probes that it has not reached
+  bool is_verbose = false;  // a sweep names the properties and probes that it has not reached
   std::string save_as;      // the file for the trace of `seed`; empty: none
   bool replaces = false;    // files that exist
 

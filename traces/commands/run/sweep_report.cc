@@ -48,6 +48,31 @@ std::string keep_trace_of_dead(const runs::System& seeds, const runs::System& sy
   return text.empty() ? "" : keep_trace(system, system.parse(text), options.findings);
 }
 
+std::string row_of_command(const runs::Description& system, const search::Finding& finding,
+                           const RunOptions& options) {
+  const std::string command =
+      command_for_seed(system, system.scenarios.front().name, finding.first, finding.cause.kind) +
+      (options.has_no_faults ? " --no-faults" : "") +
+      (options.plan_file.empty() ? "" : " --plan " + quoted(options.plan_file)) +
+      (options.workload_file.empty() ? "" : " --workload " + quoted(options.workload_file));
+  return note_line("Run it again", command) + "\n";
+}
+
+// Empty: the system has no catalogue of properties.
+std::string row_of_properties(const runs::Description& system, const search::Swept& swept,
+                              bool is_verbose) {
+  if (system.properties.empty() || !swept.unchecked) {
+    return {};
+  }
+  const std::size_t all = system.properties.size();
+  const std::string names =
+      is_verbose && !swept.unchecked->empty()
+          ? fmt::format("Never checked  {}\n", fmt::join(*swept.unchecked, " "))
+          : "";
+  return fmt::format("Properties     {} of {} had something to check\n{}",
+                     all - swept.unchecked->size(), all, names);
+}
+
 faults::Json report_findings(const runs::System& seeds, const runs::System& system,
                              const search::Swept& swept, const RunOptions& options,
                              const std::optional<search::AimedSweep>& aimed) {
@@ -60,7 +85,9 @@ faults::Json report_findings(const runs::System& seeds, const runs::System& syst
                                     ? fmt::format("{} of {} seeds, the first is {}", finding.seeds,
                                                   swept.seeds, finding.first)
                                     : "Found by " + finding.found_by;
-      traces::say("{}: {}\n\n", where, terminal::harmless(property + finding.message));
+      traces::say("{}: {}\n", where, terminal::harmless(property + finding.message));
+      traces::say("{}\n",
+                  finding.found_by.empty() ? row_of_command(system.about, finding, options) : "");
     }
     (void)std::fflush(stdout);
     std::string file;
@@ -149,6 +176,7 @@ int report_sweep(const SweptSystem& tested, const RunOptions& options, const Swe
                       {"too_rare", swept.missed},
                       {"exit_code", conclusion.exit_code},
                       {"repeated", swept.repeated},
+                      {"unchecked", swept.unchecked.value_or(std::set<std::string>())},
                       {"probes", swept.hits},
                       {"violated", violated_json(swept)}};
     std::set<std::string> violated;
@@ -174,11 +202,12 @@ int report_sweep(const SweptSystem& tested, const RunOptions& options, const Swe
                 count(Result::fails), count(Result::fixed), count(Result::not_reproduced));
   }
   traces::say(
-      "Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}{}{}{}", seeds_in_words(swept, end),
-      end.took_s, swept.events, swept.faults,
+      "Seeds          {} in {:.1f} s; {} events, {} faults\n{}{}{}{}{}{}",
+      seeds_in_words(swept, end), end.took_s, swept.events, swept.faults,
       options.repeats_all
           ? fmt::format("Repeated       {} runs, each with the same digest\n", swept.repeated)
           : "",
+      row_of_properties(system.about, swept, options.is_verbose),
       row_of_probes(system.about.probes, swept.hits),
       options.is_verbose ? row_of_unreached(system.about.probes, swept.hits) : "",
       rows_of(evidence), rows_of(conclusion));

@@ -6,6 +6,7 @@
 #include "properties/engine/search/aimed/aims.h"
 #include "properties/lottery/universe/lasting_states.h"
 #include "properties/lottery/universe/shipped_scenarios.h"
+#include "properties/lottery/universe/universe.h"
 #include "traces/lottery/aim/targets.h"
 
 namespace cli {

@@ -31,6 +31,10 @@ class SeedRun {
     const properties::Report& report = played_.report;
     if (runs_.plan) {
       figures_.blind_spots = blind_spots_of_plan(runs_.recipe(seed).plan, report);
+      // The report has a row of its own for these.
+      std::erase_if(figures_.blind_spots, [](const traces::BlindSpot& it) {
+        return it.kind == traces::BlindSpot::Kind::fault_never_struck;
+      });
     }
     if (runs_.repeat_check && report.verdict != properties::Verdict::interrupted) {
       compare_with(play_once(seed));

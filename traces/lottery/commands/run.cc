@@ -68,7 +68,7 @@ void add_lottery_options(CLI::App& run, LotteryOptions& own, commands::RunOption
                  "Write the public records of the draws to this file, for `verify-draw`")
       ->excludes("--seeds");
   run.add_flag("--verbose", options.is_verbose,
-               "Print every property of --seed, or every coverage probe that a sweep never reached");
+               "Print every property of --seed, or what a sweep has never checked or reached");
   run.get_option("--explain")->description(
       std::string("How much to shrink a run that fails, before the report says why;\n"
                   "0: do not explain failures.") +

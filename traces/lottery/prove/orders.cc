@@ -119,7 +119,7 @@ exhaustive::Result search_within_limits(Purchases& model, const search::Proving&
   };
   exhaustive::Result result = exhaustive::search(model, {how.jobs, go_on});
   if (!result.is_complete && !result.failure) {
-    proof.code = proof.code == terminal::kHolds ? terminal::kInconclusive : proof.code;
+    proof.code = proof.code == input::kHolds ? input::kInconclusive : proof.code;
     proof.message =
         fmt::format("{}; nothing fails within {} steps",
                     proof.message.empty() ? "it needs more memory (--memory)" : proof.message,
@@ -144,7 +144,7 @@ search::Proof prove_orders(std::unique_ptr<Purchases> model, const purchases::Bo
       model.reset();
       return prove_orders(nullptr, wider, system, how);
     }
-    proof.code = terminal::kInconclusive;
+    proof.code = input::kInconclusive;
     proof.message = result.failure->message;
     proof.scope.modelled.clear();
     return proof;

@@ -26,7 +26,7 @@ class Guide {
     std::uint64_t seed = 0;  // of its own choices
     unsigned repeat_percent = 0;
     std::int64_t spent_us = 0;  // by earlier campaigns with the same corpus
-    bool forks = false;         // as Subject::forks
+    bool forks = false;         // the system plays Task::forks
   };
   // The next plain run that is still to be made.
   using NextSeed = std::function<std::optional<Task>()>;

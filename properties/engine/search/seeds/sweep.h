@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -54,8 +55,10 @@ struct Swept {
   fuzz::Counts reached = {};  // in how many seeds each probe or situation was
   std::string found_by = {};  // that of the first finding that has one
   traces::BlindSpots blind_spots = {};
-  std::uint64_t undecided_runs = 0;               // as in fuzz::Evidence
-  std::uint64_t repeated = 0;                     // runs that were made twice, with the same result
+  std::uint64_t undecided_runs = 0;  // as in fuzz::Evidence
+  std::uint64_t repeated = 0;        // runs that were made twice, with the same result
+  // The properties that have had nothing to check in any seed. Null: no seed has had a result.
+  std::optional<std::set<std::string>> unchecked = {};
   fuzz::Counts hits = {};                         // how often each probe was reached, in all runs
   std::map<std::string, Violated> violated = {};  // by property
 };

@@ -7,6 +7,12 @@ namespace {
 
 void count_run(Swept& swept, std::uint64_t seed, const fuzz::Result& result) {
   swept.events += result.events;
+  if (swept.unchecked) {
+    std::erase_if(*swept.unchecked,
+                  [&](const std::string& it) { return !result.idle.contains(it); });
+  } else {
+    swept.unchecked = result.idle;
+  }
   traces::add(swept.blind_spots, result.blind_spots);
   swept.undecided_runs +=
       has_kind(result.blind_spots, traces::BlindSpot::Kind::undecided_rows) ? 1 : 0;
