@@ -139,7 +139,7 @@ TEST(Report, JsonOfASweepHasTheDocumentedMembers) {
   EXPECT_EQ(json["seeds"], 3);
   EXPECT_EQ(json["findings"], Json::array());
   const std::set<std::string> unchecked = json["unchecked"];
-  EXPECT_TRUE(unchecked.contains("S31") && !unchecked.contains("S1")) << json["unchecked"];
+  EXPECT_TRUE(unchecked.contains("L12") && !unchecked.contains("S1")) << json["unchecked"];
 }
 
 TEST(Report, ProbesOfASweepAreTheSumOfItsRuns) {
