@@ -29,7 +29,7 @@ ctest_options=(--parallel "$jobs" --output-on-failure --no-tests=error)
 run_tests() {
   local log="$build/ctest.log" code=0
   ctest --test-dir "$build" -C Stages "${ctest_options[@]}" "$@" | tee "$log" |
-    awk '/^ +Start +[0-9]+: / || (/ Passed +[0-9.]+ sec$/ && !/: stage[.]/) {next} {sub(/ [.][.][.]+/, " "); print; fflush()}' ||
+    sed -uE '/^ +Start +[0-9]+: /d; /: stage[.]/!{/ Passed +[0-9.]+ sec$/d}; s/ [.][.][.]+/ /' ||
     code=1
   awk '!/^ *[0-9]+\/[0-9]+ +Test +#/ {next} / Passed +[0-9.]+ sec$/ {++p; next} /[*][*][*]Skipped/ {++s; next} {++f}
     END {print p + 0 " passed, " f + 0 " failed, " s + 0 " skipped"}' "$log"
