@@ -396,7 +396,7 @@ TEST(Interrupt, ASweepGivesItsSummary) {
         run_program(drawproof(), {"run", "--scenario", "quick", "--seeds", "1..100000000"}, signal,
                     milliseconds(3000));
     EXPECT_EQ(ended.code, 130) << ended.err;
-    EXPECT_NE(ended.out.find(", interrupted\n"), std::string::npos) << ended.out;
+    EXPECT_NE(ended.out.find(" of 100000000, interrupted,"), std::string::npos) << ended.out;
     EXPECT_NE(ended.out.find("Verdict        INCONCLUSIVE: interrupted"), std::string::npos)
         << ended.out;
   }
@@ -440,11 +440,11 @@ TEST(ExitCode, ASafetyViolationIsOneAndCanBeRunAgain) {
   const Ended sweep = run_program(program, {"run", "--scenario", "charge_then_timeout", "--seeds",
                                             "1..200", "--stop-on", "S3", "--explain", "1s"});
   EXPECT_EQ(sweep.code, 1) << sweep.out;
-  EXPECT_NE(sweep.out.find("VIOLATED"), std::string::npos);
+  EXPECT_NE(sweep.out.find(": S3 no-double-charge: "), std::string::npos);
   std::string failing;
   std::istringstream lines(sweep.out);
   for (std::string line; std::getline(lines, line);) {
-    const std::string start = "  " + commands::quoted(program) + " ";
+    const std::string start = "Run it again   " + commands::quoted(program) + " ";
     failing = line.starts_with(start) ? line.substr(start.size()) : failing;
   }
   ASSERT_NE(failing, "") << sweep.out;

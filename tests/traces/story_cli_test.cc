@@ -51,7 +51,7 @@ TEST_F(StoryCli, WritesTheSameBytesTwice) {
     const Ended ended = run_drawproof(call(command, out("a")));
     EXPECT_EQ(ended.code, 0) << ended.err;
     EXPECT_EQ(ended.err, "");
-    EXPECT_EQ(ended.out.find(out("a") + ": "), 0u) << ended.out;
+    EXPECT_EQ(ended.out, out("a") + "\n");
     EXPECT_EQ(run_drawproof(call(command, out("b"))).code, 0);
     EXPECT_GT(text_of(out("a")).size(), 100'000u);
     EXPECT_EQ(text_of(out("a")), text_of(out("b"))) << command;

@@ -203,7 +203,7 @@ TEST(Examples, SqliteLosesARowUnlessItSyncsTheDirectory) {
   }
   const auto [lost, why] = run_example("lost_row");
   EXPECT_EQ(lost, 1) << why;
-  EXPECT_NE(why.find("1 fault and 0 steps are enough"), std::string::npos) << why;
+  EXPECT_NE(why.find("1 fault is enough"), std::string::npos) << why;
   EXPECT_NE(why.find("Does not hold: a committed row stays"), std::string::npos) << why;
   EXPECT_NE(why.find("database has lost row "), std::string::npos) << why;
   // Its numbers depend on the version of SQLite.
