@@ -1,6 +1,7 @@
 // Workloads as a user prints and gives them.
 #include <gtest/gtest.h>
 
+#include "system/input/input.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -37,7 +38,7 @@ TEST(WorkloadCommand, NobodyIsAUniverseToo) {
       run_drawproof({"run", "--scenario", "quick", "--seeds", "1..2", "--workload", empty, "--json"});
   EXPECT_EQ(none.code, 0) << none.out;
   const Ended usual = run_drawproof({"run", "--scenario", "quick", "--seeds", "1..2", "--json"});
-  EXPECT_LT(faults::Json::parse(none.out).at("events"), faults::Json::parse(usual.out).at("events"));
+  EXPECT_LT(input::Json::parse(none.out).at("events"), input::Json::parse(usual.out).at("events"));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "system/env/async.h"
 #include "system/lottery/accounts/unicode.h"
+#include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/lottery/web/visit.h"

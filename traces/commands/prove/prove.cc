@@ -12,6 +12,7 @@
 #include "traces/commands/prove/counterexample.h"
 #include "traces/commands/prove/order_options.h"
 #include "traces/commands/prove/plan.h"
+#include "traces/commands/prove/proof.h"
 #include "traces/commands/systems.h"
 #include "traces/findings/own_files.h"
 #include "traces/terminal/progress.h"

@@ -22,7 +22,7 @@ std::string words_of(const rows::Anomaly& anomaly, bool is_mixture, const rows::
     return is_balance && number.is_number_integer() ? amount_words(number.get<std::int64_t>())
                                                     : rows::value_words(value, clean);
   };
-  Words others;
+  std::vector<std::string> others;
   std::ranges::transform(anomaly.others, std::back_inserter(others), words);
   const std::string runs = is_mixture ? "the closest serial run" : "serial runs";
   const std::string runs_have = runs + (is_mixture ? " has" : " have");
