@@ -32,7 +32,8 @@ std::string_view word_of(std::string_view body) {
 }  // namespace
 
 CommandCounts::CommandCounts() {
-  boost::mp11::mp_for_each<boost::mp11::mp_transform<boost::mp11::mp_identity, lottery::Command>>(
+  boost::mp11::mp_for_each<
+      boost::mp11::mp_transform<boost::mp11::mp_identity, lottery::CommandVariant>>(
       [&](auto identity) {
         counts_[std::string(kCommand) + std::string(decltype(identity)::type::kType)] = 0;
       });

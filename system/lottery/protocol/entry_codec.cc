@@ -42,11 +42,11 @@ void write_command(rpc::Writer& writer, const Command& command, std::uint8_t for
 
 Command read_command(rpc::Reader& reader, std::uint8_t format) {
   const std::size_t kind = reader.byte("command.type");
-  if (kind >= std::variant_size_v<Command>) {
+  if (kind >= std::variant_size_v<CommandVariant>) {
     rpc::Reader::fail("command.type", "unknown command");
   }
-  return boost::mp11::mp_with_index<std::variant_size_v<Command>>(kind, [&](auto index) {
-    std::variant_alternative_t<index, Command> value;
+  return boost::mp11::mp_with_index<std::variant_size_v<CommandVariant>>(kind, [&](auto index) {
+    std::variant_alternative_t<index, CommandVariant> value;
     format == kFirstFormat ? rpc::unpack_from(reader, value, "command")
                            : rpc::unpack_sized(reader, value, "command");
     return Command(std::move(value));

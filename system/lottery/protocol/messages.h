@@ -137,7 +137,7 @@ struct EndBankCalls {
 };
 BOOST_DESCRIBE_STRUCT(EndBankCalls, (), (sequence, as_of_us))
 
-using Command =
+using CommandVariant =
     std::variant<OpenDraw, Hold, Pay, Cancel, ExpireHolds, CloseDraws, LeaseBankCalls, RecordCharge,
                  RecordRefund, RecordSettlement, SessionPut, AcquireLock, RenewLock, ReleaseLock,
                  PutPlan, AmendDraw, AckOutbox, LeaseJobs, RenewJob, CompleteJob, FailJob, SealDraw,
@@ -146,6 +146,18 @@ using Command =
                  RecordPayment, RecordDispute, RecordMovement, RefundPurchase, DecideDispute,
                  ReturnPayout, SetLimit, TakeBreak, MarkAccount, SetRule, EndPayments,
                  CorrectBalance, RecordStray, SettleStray, MarkRestored, ConfirmRestore>;
+
+// Copying, moving and destroying so large a variant would add four seconds to each compilation that
+// uses it, so messages.cc has them.
+struct Command : CommandVariant {
+  using CommandVariant::CommandVariant;
+  Command();
+  Command(const Command& other);
+  Command(Command&& other) noexcept;
+  Command& operator=(const Command& other);
+  Command& operator=(Command&& other) noexcept;
+  ~Command();
+};
 
 // One log entry: up to kMaxCommandsPerEntry commands, applied in one SQLite transaction. It may be
 // empty, such as the entry with which a leader begins its term. `now_us` is the leader's time

@@ -185,7 +185,7 @@ TEST(Twin, SequencesReachEveryStepAndRefusal) {
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<lottery::Refusal>>(
       [&](auto refusal) { refusals.insert(refusal.name); });
   EXPECT_EQ(reached.words, refusals);
-  EXPECT_EQ(reached.commands.size(), std::variant_size_v<lottery::Command>)
+  EXPECT_EQ(reached.commands.size(), std::variant_size_v<lottery::CommandVariant>)
       << "twin_commands.h makes no command of some type";
 }
 

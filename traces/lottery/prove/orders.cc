@@ -199,7 +199,7 @@ std::vector<purchases::Bounds> default_bounds() {
 
 std::vector<std::string> events_left_out(const std::set<std::string>& kinds) {
   std::vector<std::string> types;
-  boost::mp11::mp_for_each<lottery::Command>([&](const auto& command) {
+  boost::mp11::mp_for_each<lottery::CommandVariant>([&](const auto& command) {
     const std::string type(command.kType);
     if (std::ranges::none_of(kinds, [&](const std::string& kind) {
           return kind.substr(0, kind.find(' ')) == type;

@@ -151,7 +151,7 @@ lottery::Command Garbler::garbled(lottery::Command command) {
 }
 
 lottery::Command Garbler::any() {
-  constexpr std::size_t kTypes = std::variant_size_v<lottery::Command>;
+  constexpr std::size_t kTypes = std::variant_size_v<lottery::CommandVariant>;
   const std::size_t type = random_.below(kTypes);
   if (by_type_.contains(type)) {
     return garbled(pick(by_type_[type]));

@@ -102,7 +102,7 @@ TEST(EntryCodec, EveryCommandSurvivesTheRoundTrip) {
        {commands_of_a_provider(), commands_of_conduct(), commands_of_corrections()}) {
     entry.commands.insert(entry.commands.end(), later.begin(), later.end());
   }
-  ASSERT_EQ(entry.commands.size(), std::variant_size_v<Command>);
+  ASSERT_EQ(entry.commands.size(), std::variant_size_v<CommandVariant>);
   const std::string bytes = encode_entry(entry);
   const Entry decoded = decode_entry(bytes);
   EXPECT_EQ(decoded.index, 3);
