@@ -1,7 +1,6 @@
 // Makes images for tests, as `docker save` writes them and as OCI layouts.
 #pragma once
 
-#include <fmt/format.h>
 #include <zlib.h>
 
 #include <map>

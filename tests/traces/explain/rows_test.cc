@@ -1,5 +1,4 @@
 // Explanations by rows, of runs that are written call by call.
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "system/input/format.h"
