@@ -3,7 +3,8 @@
 # and mutants_property_tests for the generated universes.
 drawproof_bugs(mutants "${MUTANT_CATALOGUE}")
 foreach(folder lottery raft replica rpc store traffic)
-  drawproof_program_with_bugs(mutants tests_${folder} drawproof::lottery_cli drawproof::sim_env GTest::gtest_main rapidcheck)
+  drawproof_program_with_bugs(mutants tests_${folder} drawproof::lottery_cli drawproof::sim_env test_directories
+    GTest::gtest_main rapidcheck)
   target_sources(mutants_tests_${folder} PRIVATE $<TARGET_OBJECTS:tests_${folder}>)
 endforeach()
 drawproof_program_with_bugs(mutants property_tests generated_universe)

@@ -7,10 +7,10 @@
 #   `rpc::parse()`.
 #
 # Limits:
-# - The presets `release`, `clang` and `asan` compile a library, or 32 sources of tests, as one
-#   unit, which takes up to 3 GB of memory. Names in unnamed namespaces must therefore differ within
-#   a library. Most read the headers of Asio and others from a precompiled one, so a missing include
-#   is found only with `edit` or `dev`. `release` has no line numbers in its stacks.
+# - The presets `release`, `clang` and `asan` compile sources in batches (system/batches.cmake), each of
+#   which takes up to 3 GB of memory. Names in unnamed namespaces must therefore differ within a
+#   library. Most read the headers of Asio and others from a precompiled one, so a missing include
+#   may be found only by tests/compile_alone. `release` has no line numbers in its stacks.
 # - The sanitizers run at -O0, which is too slow for the tests whose label begins with `slow`. Of those
 #   they run only the damaged traces.
 find_package(GTest REQUIRED)
@@ -40,6 +40,10 @@ function(drawproof_discover target filter)
     PROPERTIES TIMEOUT 900 ${ARGN})
 endfunction()
 
+add_library(test_directories STATIC ${PROJECT_SOURCE_DIR}/tests/support/directories.cc)
+target_compile_definitions(test_directories
+  PRIVATE DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DRAWPROOF_BINARY_DIR="${PROJECT_BINARY_DIR}")
+
 # One program, tests_<last name>, per folder of tests and its ROOMS. Every case is a CTest of label `unit`.
 function(drawproof_tests path)
   cmake_parse_arguments(ARG "" "" "DEPS;ROOMS" ${ARGN})
@@ -48,11 +52,8 @@ function(drawproof_tests path)
   file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/${path}/*.cc ${ARG_ROOMS})
   list(REMOVE_ITEM sources ${generated_universe_sources})
   add_executable(tests_${folder} ${sources})
-  drawproof_link(tests_${folder} PRIVATE ${ARG_DEPS} GTest::gtest_main rapidcheck)
+  drawproof_link(tests_${folder} PRIVATE ${ARG_DEPS} test_directories GTest::gtest_main rapidcheck)
   drawproof_optimised_first(tests_${folder} ${ARG_DEPS})
-  set_target_properties(tests_${folder} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
-  target_compile_definitions(tests_${folder}
-    PRIVATE DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DRAWPROOF_BINARY_DIR="${PROJECT_BINARY_DIR}")
   if(folder STREQUAL toolchain)  # which is about what the compiler makes of -O2
     target_compile_options(tests_${folder} PRIVATE $<$<CONFIG:Release>:-O2>)
   else()
@@ -175,7 +176,8 @@ endif()
 if(DRAWPROOF_BUGS)
   add_dependencies(tests_traces bugs_drawproof)
   # For tests/guards.
-  drawproof_program_with_bugs(guards tests_lottery drawproof::lottery_cli drawproof::sim_env GTest::gtest_main rapidcheck)
+  drawproof_program_with_bugs(guards tests_lottery drawproof::lottery_cli drawproof::sim_env test_directories
+    GTest::gtest_main rapidcheck)
   target_sources(guards_tests_lottery PRIVATE $<TARGET_OBJECTS:tests_lottery>)
 endif()
 drawproof_tests(traces/fuzz DEPS fuzz)
@@ -236,8 +238,6 @@ target_link_libraries(bench_years PRIVATE drawproof::lottery drawproof::simnet) 
 # The chart of docs/reference/measurements.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
-target_compile_definitions(forecast_chart PRIVATE
-  DRAWPROOF_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(forecast_chart PRIVATE drawproof::lottery drawproof::simnet)
 # Are drawn numbers random? Needs ent and dieharder.
 file(GLOB randomness_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/system/randomness/*.cc)

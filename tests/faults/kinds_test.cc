@@ -11,6 +11,7 @@
 #include "faults/atlas.h"
 #include "faults/descriptions.h"
 #include "faults/plan.h"
+#include "tests/support/directories.h"
 
 namespace faults {
 namespace {
@@ -188,7 +189,7 @@ TEST(Kinds, PlansOfEarlierVersionsAreStillRead) {
 }
 
 std::string readme() {
-  std::ifstream file(std::string(DRAWPROOF_SOURCE_DIR) + "/docs/reference/fault-plans.md");
+  std::ifstream file(support::source_directory() + "/docs/reference/fault-plans.md");
   std::ostringstream text;
   text << file.rdbuf();
   std::string flat = text.str();

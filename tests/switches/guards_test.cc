@@ -1,5 +1,6 @@
 // tests/guards compiles and runs such copies.
 #include "tests/switches/guards.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -71,7 +72,7 @@ TEST(Guards, OneThatIsOffNeverActsAndTheOthersAreCountedWhenTheyDo) {
 // The program with these guards is built only by `tests/nightly --large`, so an edit that outdates
 // the list would otherwise go unnoticed.
 TEST(Guards, ThoseOfTheLotteryFitItsSources) {
-  const std::string root = DRAWPROOF_SOURCE_DIR "/";
+  const std::string root = support::source_directory() + "/";
   const auto all = nlohmann::json::parse(std::ifstream(root + "properties/guards.json"));
   std::set<std::string> files;
   std::set<std::string> ids;

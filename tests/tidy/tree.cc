@@ -5,6 +5,8 @@
 #include <iterator>
 #include <set>
 
+#include "tests/support/directories.h"
+
 namespace tidy {
 namespace {
 
@@ -22,7 +24,7 @@ std::string read(const fs::path& path) {
 }
 
 std::vector<File> read_tree() {
-  const fs::path root = DRAWPROOF_SOURCE_DIR;
+  const fs::path root = support::source_directory();
   std::vector<File> files;
   for (auto it = fs::recursive_directory_iterator(root); it != fs::end(it); ++it) {
     const std::string name = it->path().filename().string();

@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -25,7 +26,9 @@ std::string tiny(const Folder& folder, const std::string& name = "tiny") {
     "hold_ttl_s": 5, "think_max_ms": 500, "grace_s": 200, "decline_percent": 60})");
 }
 
-std::string planted(const std::string& id) { return DRAWPROOF_BINARY_DIR "/bugs/drawproof-" + id; }
+std::string planted(const std::string& id) {
+  return support::build_directory() + "/bugs/drawproof-" + id;
+}
 
 bool there(const std::string& program) { return fs::exists(program); }
 

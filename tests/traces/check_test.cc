@@ -3,12 +3,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
 namespace {
 
-const std::string kExamples = DRAWPROOF_SOURCE_DIR "/tests/properties/linearizability/examples/";
+const std::string kExamples =
+    support::source_directory() + "/tests/properties/linearizability/examples/";
 
 Ended check(const std::string& file, std::vector<std::string> more = {}) {
   std::vector<std::string> arguments{"check", file};

@@ -6,6 +6,7 @@
 
 #include "faults/input.h"
 #include "system/text/inert.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -73,7 +74,8 @@ TEST(CiOutput, TheSameCommitKnowsWhatItHasFoundButNotTheRunsOfOtherPlans) {
   EXPECT_EQ(again.code, 1);
   EXPECT_NE(again.out.find("\nStill failing  "), std::string::npos) << again.out;
 
-  const std::string plan = DRAWPROOF_SOURCE_DIR "/traces/examples/bank_loses_its_disk.json";
+  const std::string plan =
+      support::source_directory() + "/traces/examples/bank_loses_its_disk.json";
   std::filesystem::create_directories(folder.file("f/quick"));
   EXPECT_NE(run_drawproof({"run", "--scenario", "quick", "--plan", plan, "--explain", "0",
                            "--save-trace", folder.file("f/quick/mine.json")})

@@ -10,9 +10,10 @@
 #include <sstream>
 #include <string>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
-#include "traces/terminal/words.h"
 #include "traces/lottery/exit_code.h"
+#include "traces/terminal/words.h"
 
 namespace cli_test {
 namespace {
@@ -184,7 +185,7 @@ TEST(Report, AFullDiskIsAnError) {
 }
 
 TEST(Report, ThePlanInTheReadmeWorks) {
-  std::ifstream readme(DRAWPROOF_SOURCE_DIR "/docs/reference/fault-plans.md");
+  std::ifstream readme(support::source_directory() + "/docs/reference/fault-plans.md");
   const std::string text((std::istreambuf_iterator<char>(readme)), {});
   const std::size_t begin = text.find("{\"version\": 1, \"faults\": [");
   ASSERT_NE(begin, std::string::npos);
@@ -430,7 +431,9 @@ TEST(Interrupt, AKillLeavesNothingBehind) {
 }
 
 // Programs of planted bugs exist when the build has the target `bugs`.
-std::string mutant(const std::string& id) { return DRAWPROOF_BINARY_DIR "/bugs/drawproof-" + id; }
+std::string mutant(const std::string& id) {
+  return support::build_directory() + "/bugs/drawproof-" + id;
+}
 
 TEST(ExitCode, ASafetyViolationIsOneAndCanBeRunAgain) {
   const std::string program = mutant("M25");

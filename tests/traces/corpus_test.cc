@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "properties/lottery/universe/universe.h"
+#include "tests/support/directories.h"
 #include "tests/traces/sample.h"
 
 namespace traces_test {
@@ -15,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kCorpus = DRAWPROOF_SOURCE_DIR "/traces/corpus";
+const fs::path kCorpus = support::source_directory() + "/traces/corpus";
 
 std::vector<fs::path> corpus() {
   std::vector<fs::path> files;
@@ -62,7 +63,8 @@ TEST(Corpus, EveryTraceHoldsToday) {
 }
 
 TEST(Corpus, EveryTraceIsDescribed) {
-  const Json bugs = faults::read_json_file(DRAWPROOF_SOURCE_DIR "/properties/bugs.json").at("bugs");
+  const Json bugs =
+      faults::read_json_file(support::source_directory() + "/properties/bugs.json").at("bugs");
   for (const fs::path& file : corpus()) {
     const Trace trace = read(file);
     const std::string name = file.filename().string();

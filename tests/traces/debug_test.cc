@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <regex>
 
+#include "tests/support/directories.h"
 #include "tests/traces/lossy.h"
 
 namespace cli_test {
@@ -61,7 +62,7 @@ TEST(Debugger, GoesFromADoubleChargeBackToItsCause) {
 }
 
 TEST(Debugger, GoesFromALostRowBackToItsCause) {
-  const std::string program = DRAWPROOF_BINARY_DIR "/lost_row";
+  const std::string program = support::build_directory() + "/lost_row";
   if (!std::filesystem::exists(program)) {
     GTEST_SKIP() << "guests do not run under a sanitizer";
   }

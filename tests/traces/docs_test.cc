@@ -11,13 +11,14 @@
 #include <set>
 #include <sstream>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
 namespace {
 
 std::string text_of_page(const std::filesystem::path& path) {
-  std::ifstream file(DRAWPROOF_SOURCE_DIR / path);
+  std::ifstream file(support::source_directory() / path);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
@@ -63,7 +64,7 @@ TEST(Docs, GeneratedPagesAreCurrent) {
 TEST(Docs, TheirCommandsAndOptionsExist) {
   std::vector<std::filesystem::path> pages{"README.md", "CONTRIBUTING.md"};
   for (const auto& entry :
-       std::filesystem::recursive_directory_iterator(DRAWPROOF_SOURCE_DIR "/docs")) {
+       std::filesystem::recursive_directory_iterator(support::source_directory() + "/docs")) {
     if (entry.is_regular_file()) {
       pages.push_back(entry.path());
     }

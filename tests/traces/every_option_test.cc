@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "system/input/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace every_option_test {
@@ -272,7 +273,7 @@ TEST_F(EveryOption, WorksForTheLottery) {
 }
 
 TEST_F(EveryOption, WorksForATrial) {
-  tried_ = {.program = DRAWPROOF_BINARY_DIR "/shop_trial",
+  tried_ = {.program = support::build_directory() + "/shop_trial",
             .other_system = "Only for",
             .commands = {{"run", {"", {"--seed 1"}}},
                          {"fuzz", {"", {"--runs 1"}}},

@@ -4,13 +4,14 @@
 #include <filesystem>
 
 #include "faults/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
 namespace {
 
-constexpr const char* kTraceOfM25 =
-    DRAWPROOF_SOURCE_DIR "/traces/corpus/M25-fresh-key-per-try.json";
+const std::string kTraceOfM25 =
+    support::source_directory() + "/traces/corpus/M25-fresh-key-per-try.json";
 
 bool mentions(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
@@ -19,7 +20,7 @@ bool mentions(const std::string& text, const std::string& part) {
 class PlantedBugs : public testing::Test {
  protected:
   void SetUp() override {
-    if (!std::filesystem::exists(DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25")) {
+    if (!std::filesystem::exists(support::build_directory() + "/bugs/drawproof-M25")) {
       GTEST_SKIP() << "the target `bugs` was not built";
     }
   }
@@ -74,7 +75,7 @@ TEST_F(PlantedBugs, FilesChooseAmongThem) {
 }
 
 TEST(ListOfPlantedBugs, HasThoseThatAreChosen) {
-  const std::string all = DRAWPROOF_SOURCE_DIR "/properties/bugs.json";
+  const std::string all = support::source_directory() + "/properties/bugs.json";
   const Ended one = run_drawproof({"bugs", "--catalogue", all, "--list", "--filter", "M25"});
   EXPECT_TRUE(one.out.starts_with("M25 ")) << one.out;
   EXPECT_EQ(lines_in(one.out), 3U);
@@ -85,8 +86,8 @@ TEST_F(PlantedBugs, AStoredSeedLiesWithinTheSeeds) {
 }
 
 TEST_F(PlantedBugs, TheirOwnProgramNamesNoDemo) {
-  const Ended replayed =
-      run_program(DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25", {"replay", "--quiet", kTraceOfM25});
+  const Ended replayed = run_program(support::build_directory() + "/bugs/drawproof-M25",
+                                     {"replay", "--quiet", kTraceOfM25});
   EXPECT_EQ(replayed.code, 1) << "this trace must fail; renew it";
   EXPECT_TRUE(mentions(replayed.out, "planted bug M25")) << replayed.out;
   EXPECT_FALSE(mentions(replayed.out, "tests/demo")) << replayed.out;
@@ -109,7 +110,7 @@ TEST(TraceOfAPlantedBug, ReplayNamesTheDemoAndExplainTheBug) {
 TEST(TraceOfAPlantedBug, EachOfTheCorpusNamesItsBug) {
   int planted = 0;
   for (const auto& entry :
-       std::filesystem::directory_iterator(DRAWPROOF_SOURCE_DIR "/traces/corpus")) {
+       std::filesystem::directory_iterator(support::source_directory() + "/traces/corpus")) {
     const std::string name = entry.path().filename();
     if (name.find('-') == 3 && std::isupper(name.front()) != 0) {
       const Ended replayed = run_drawproof({"replay", "--quiet", "--until", "0", entry.path()});

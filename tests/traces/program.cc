@@ -11,6 +11,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/support/directories.h"
+
 extern char** environ;
 
 namespace cli_test {
@@ -122,7 +124,7 @@ Ended run_program(const std::string& program, const std::vector<std::string>& ar
   return ended;
 }
 
-std::string drawproof() { return DRAWPROOF_BINARY_DIR "/drawproof"; }
+std::string drawproof() { return support::build_directory() + "/drawproof"; }
 
 Ended run_drawproof(const std::vector<std::string>& arguments) {
   return run_program(drawproof(), arguments);

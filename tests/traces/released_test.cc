@@ -4,13 +4,14 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
 namespace {
 
 std::string stored_by(const std::string& release, const std::string& file) {
-  return DRAWPROOF_SOURCE_DIR "/tests/e2e/released/" + release + "/" + file;
+  return support::source_directory() + "/tests/e2e/released/" + release + "/" + file;
 }
 
 void expect_replayed_and_shown(const std::string& trace) {

@@ -5,11 +5,12 @@
 #include <filesystem>
 #include <sstream>
 
+#include "properties/engine/trace/writer.h"
 #include "properties/lottery/universe/universe.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 #include "tests/traces/sample.h"
 #include "traces/terminal/words.h"
-#include "properties/engine/trace/writer.h"
 
 namespace traces_test {
 namespace {
@@ -338,7 +339,7 @@ TEST(Replay, BadInputIsTwoAndOneLine) {
 
 // Programs of planted bugs exist when the build has the target `bugs`.
 TEST(Replay, AFailureFailsAgainAndHoldsWithoutTheBug) {
-  const std::string program = DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25";
+  const std::string program = support::build_directory() + "/bugs/drawproof-M25";
   if (!std::filesystem::exists(program)) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -18,7 +19,7 @@ std::string text_of(const std::string& path) {
 }
 
 TEST(ReportPage, SaysWhyAFindingFailsAndWhetherItStillDoes) {
-  const std::string buggy = DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25";
+  const std::string buggy = support::build_directory() + "/bugs/drawproof-M25";
   if (!std::filesystem::exists(buggy)) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }
@@ -46,7 +47,7 @@ TEST(ReportPage, NoReportReplacesTheDatabaseOrAnotherReport) {
 }
 
 TEST(KnownFindings, AreTriedFirstByAnotherProgram) {
-  const std::string buggy = DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25";
+  const std::string buggy = support::build_directory() + "/bugs/drawproof-M25";
   if (!std::filesystem::exists(buggy)) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }

@@ -1,5 +1,6 @@
 // traces/schema.json says the same as the writer, the reader and the tables behind them.
 #include "tests/traces/schema.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -16,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kTraces = DRAWPROOF_SOURCE_DIR "/traces";
+const fs::path kTraces = support::source_directory() + "/traces";
 
 Json schema() { return faults::read_json_file((kTraces / "schema.json").string()); }
 

@@ -4,10 +4,11 @@
 #include <csignal>
 #include <filesystem>
 
-#include "tests/traces/program.h"
-#include "tests/traces/sample.h"
 #include "properties/engine/shrink/shrink.h"
 #include "properties/engine/trace/writer.h"
+#include "tests/support/directories.h"
+#include "tests/traces/program.h"
+#include "tests/traces/sample.h"
 
 namespace traces_test {
 namespace {
@@ -134,7 +135,7 @@ TEST(ShrinkCommand, BadInputIsTwoAndOneLine) {
 
 // Programs of planted bugs exist when the build has the target `bugs`.
 TEST(ShrinkCommand, ADoubleChargeNeedsOneIntent) {
-  const std::string program = DRAWPROOF_BINARY_DIR "/bugs/drawproof-M25";
+  const std::string program = support::build_directory() + "/bugs/drawproof-M25";
   if (!std::filesystem::exists(program)) {
     GTEST_SKIP() << "the target `bugs` was not built";
   }

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <regex>
 
+#include "tests/support/directories.h"
 #include "tests/traces/lossy.h"
 #include "traces/lottery/trail/rows.h"
 
@@ -18,7 +19,7 @@ class MoneyTrail : public testing::Test {
   }
 
   static std::string with_bug(const std::string& id) {
-    return DRAWPROOF_BINARY_DIR "/bugs/drawproof-" + id;
+    return support::build_directory() + "/bugs/drawproof-" + id;
   }
 
   // The patterns must match in this order. A line break counts as a space.
@@ -38,7 +39,7 @@ class MoneyTrail : public testing::Test {
   }
 
   static std::vector<std::string> explain(const std::string& trace) {
-    return {"explain", "--budget", "0", DRAWPROOF_SOURCE_DIR "/traces/corpus/" + trace};
+    return {"explain", "--budget", "0", support::source_directory() + "/traces/corpus/" + trace};
   }
 
   Folder folder_;

@@ -1,13 +1,14 @@
 // The program that -DDRAWPROOF_LOTTERY=OFF builds.
 #include <gtest/gtest.h>
 
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace without_lottery_test {
 namespace {
 
 cli_test::Ended run_without_lottery(const std::vector<std::string>& words) {
-  return cli_test::run_program(DRAWPROOF_BINARY_DIR "/without_lottery", words);
+  return cli_test::run_program(support::build_directory() + "/without_lottery", words);
 }
 
 TEST(WithoutLottery, HasTheCommandsForComposeFilesAndTraces) {
@@ -23,7 +24,7 @@ TEST(WithoutLottery, HasTheCommandsForComposeFilesAndTraces) {
 }
 
 TEST(WithoutLottery, SaysWhyItCannotRunTheLottery) {
-  const std::string released = DRAWPROOF_SOURCE_DIR "/tests/e2e/released/580e893b/";
+  const std::string released = support::source_directory() + "/tests/e2e/released/580e893b/";
   for (const std::vector<std::string>& words :
        {std::vector<std::string>{"fuzz"}, {"prove"}, {"replay", released + "trace.json"}}) {
     const cli_test::Ended ended = run_without_lottery(words);

@@ -12,11 +12,12 @@
 #include "faults/input.h"
 #include "properties/lottery/oracle.h"
 #include "properties/lottery/universe/shipped_scenarios.h"
+#include "tests/support/directories.h"
 
 namespace properties {
 namespace {
 
-const std::string kRoot = DRAWPROOF_SOURCE_DIR;
+const std::string kRoot = support::source_directory();
 
 // The cells of a table's row, without blanks and back-ticks around them.
 std::vector<std::string> cells_of(const std::string& line) {

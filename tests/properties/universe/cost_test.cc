@@ -6,6 +6,7 @@
 
 #include "properties/lottery/universe/universe.h"
 #include "system/rpc/codec.h"
+#include "tests/support/directories.h"
 
 namespace properties {
 namespace {
@@ -28,7 +29,7 @@ Json cost_of(const Scenario& scenario, std::int64_t seeds) {
 }
 
 TEST(Cost, UniversesStayWithinTheirBudget) {
-  const std::string file = std::string(DRAWPROOF_SOURCE_DIR) + "/properties/budget.json";
+  const std::string file = support::source_directory() + "/properties/budget.json";
   const Json budget = faults::read_json_file(file);
   for (const Json& row : budget.at("budgets")) {
     const auto name = row.at("scenario").get<std::string>();

@@ -12,6 +12,7 @@
 
 #include "properties/lottery/universe/command_counts.h"
 #include "properties/lottery/universe/universe.h"
+#include "tests/support/directories.h"
 
 namespace properties {
 namespace {
@@ -32,7 +33,7 @@ ProbeCounts reached(std::uint64_t seed, const faults::Plan& plan = {}) {
 std::set<std::string> names_in_sources() {
   static const std::regex call(R"(\bprobe::hit(_if)?\s*<\s*"([^"]*)\"\s*>)");
   std::set<std::string> names;
-  const std::filesystem::path root(DRAWPROOF_SOURCE_DIR);
+  const std::filesystem::path root(support::source_directory());
   for (const auto& entry : std::filesystem::recursive_directory_iterator(root / "system")) {
     if (entry.path().extension() != ".cc") {
       continue;
@@ -142,7 +143,7 @@ TEST(Quota, BadFilesAreRefused) {
 // A command that nobody sends, or a refusal that nobody gets, is not under test. Whoever adds one
 // needs an actor for it in the scenarios of CI, and then a quota.
 TEST(Quota, EachCommandAndRefusalOfTheLedgerIsReachedInCi) {
-  const std::string path = std::string(DRAWPROOF_SOURCE_DIR) + "/properties/probes.json";
+  const std::string path = support::source_directory() + "/properties/probes.json";
   const faults::Json json = faults::read_json_file(path);
   ProbeCounts demanded;
   for (const char* scenario :
@@ -158,7 +159,7 @@ TEST(Quota, EachCommandAndRefusalOfTheLedgerIsReachedInCi) {
 }
 
 TEST(Quota, TheShippedOneFitsTheShippedScenarios) {
-  const std::string path = std::string(DRAWPROOF_SOURCE_DIR) + "/properties/probes.json";
+  const std::string path = support::source_directory() + "/properties/probes.json";
   const faults::Json json = faults::read_json_file(path);
   for (const char* scenario : {"quick", "elections"}) {
     EXPECT_GE(probe_quota(json, path, scenario).at_least.size(), 30u) << scenario;

@@ -1,5 +1,6 @@
 // `drawproof bank` as a machine of a trial, with the curl of this machine as the checkout.
 #include "traces/trial/bank.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +12,8 @@ namespace {
 class Checkout : public trial::Scene {
  public:
   Checkout(trial::Run& run, const std::string& header) : run_(run) {
-    trial::add_bank(run, DRAWPROOF_BINARY_DIR "/drawproof", {"--faults", "charged_then_silent=60"});
+    trial::add_bank(run, support::build_directory() + "/drawproof",
+                    {"--faults", "charged_then_silent=60"});
     guests::Program curl{
         .file = "/usr/bin/curl",
         .arguments = {"--silent", "--max-time", "2", "--retry", "9", "--retry-delay", "1",

@@ -6,6 +6,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "tests/support/directories.h"
 
 namespace guests {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 
 std::string guest_file(const std::string& name) {
-  return std::string(DRAWPROOF_BINARY_DIR) + "/" + name + ".guest";
+  return support::build_directory() + "/" + name + ".guest";
 }
 
 class GuestFiles : public testing::Test {

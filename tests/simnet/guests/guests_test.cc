@@ -6,6 +6,7 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "tests/support/directories.h"
 
 namespace guests {
 namespace {
@@ -16,7 +17,7 @@ using namespace std::chrono_literals;
 class Guests : public ::testing::Test {
  protected:
   std::string file_of(const std::string& program) {
-    return DRAWPROOF_BINARY_DIR "/" + program + ".guest";
+    return support::build_directory() + "/" + program + ".guest";
   }
   simnet::Host& add(const std::string& host, const std::string& program,
                     std::vector<std::string> arguments, std::string input = {}) {

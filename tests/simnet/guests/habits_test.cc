@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/support/directories.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"
 
@@ -19,7 +20,7 @@ struct Habit {
 };
 
 trial::Trial trial_of(const Habit& habit, const char* form) {
-  const guests::Program program{.file = DRAWPROOF_BINARY_DIR "/habits.guest",
+  const guests::Program program{.file = support::build_directory() + "/habits.guest",
                                 .arguments = {habit.name, form}};
   const auto begin = [program](trial::Run& run) {
     const auto judge = [&run](simnet::Host& /*host*/, const std::string& line) {

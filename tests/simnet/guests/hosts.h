@@ -6,11 +6,12 @@
 
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
+#include "tests/support/directories.h"
 
 namespace guests_test {
 
 inline guests::Program situation(const std::string& what) {
-  return {DRAWPROOF_BINARY_DIR "/situations.guest", {what}};
+  return {support::build_directory() + "/situations.guest", {what}};
 }
 
 inline guests::Program shell(const std::string& commands) { return {"/bin/sh", {"-c", commands}}; }

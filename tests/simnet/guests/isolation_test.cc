@@ -17,12 +17,13 @@
 #include "properties/engine/processes/apart.h"
 #include "simnet/guests/kernel/memory/instructions.h"
 #include "tests/simnet/guests/hosts.h"
+#include "tests/support/directories.h"
 
 namespace guests_test {
 namespace {
 
 guests::Program prober(std::vector<std::string> arguments) {
-  return {DRAWPROOF_BINARY_DIR "/prober.guest", std::move(arguments)};
+  return {support::build_directory() + "/prober.guest", std::move(arguments)};
 }
 
 std::string first_line_of(const std::string& path) {
@@ -97,8 +98,8 @@ TEST(Isolation, AGuestChangesNoRealFileAndReachesNoRealPort) {
               getsockname(listener, raw, &size) == 0);
   const std::string port = std::to_string(ntohs(address.sin_port));
   const Hosts hosts(
-      {shell("cat " + path + "; echo; '" DRAWPROOF_BINARY_DIR "/prober.guest' escape " + path +
-             " " + port + "; cat " + path + ".new")});
+      {shell("cat " + path + "; echo; '" + support::build_directory() + "/prober.guest' escape " +
+             path + " " + port + "; cat " + path + ".new")});
   EXPECT_EQ(hosts.printed, "original\nwrite 7\nlink 0\nunlink 0\nconnect ECONNREFUSED\nchanged");
   EXPECT_EQ(first_line_of(path), "original");
   EXPECT_FALSE(std::filesystem::exists(path + ".new"));

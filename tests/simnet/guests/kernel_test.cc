@@ -9,6 +9,7 @@
 #include "properties/engine/runs/exit_code.h"
 #include "simnet/guests/kernel/calls/calls.h"
 #include "tests/simnet/guests/hosts.h"
+#include "tests/support/directories.h"
 #include "traces/trial/guest.h"
 #include "traces/trial/holds.h"
 #include "traces/trial/play.h"
@@ -23,7 +24,7 @@ using simnet::StopKind;
 using Texts = std::set<std::string>;
 
 TEST(Kernel, TellsTheSameFactsAsLinux) {
-  const std::string facts = DRAWPROOF_BINARY_DIR "/facts.guest";
+  const std::string facts = support::build_directory() + "/facts.guest";
   std::istringstream groups(*traces::output_of({facts}));
   int count = 0;
   for (std::string group; groups >> group; ++count) {
@@ -39,7 +40,7 @@ TEST(Kernel, TellsTheSameFactsAsLinux) {
 
 // The simulator interrupts spinning and computing threads at moments that the real machine decides.
 TEST(Kernel, InterruptsThreadsWithoutChangingTheRun) {
-  const guests::Program spins{DRAWPROOF_BINARY_DIR "/facts.guest", {"system"}};
+  const guests::Program spins{support::build_directory() + "/facts.guest", {"system"}};
   const guests::Program computes =
       guests_test::shell("sleep 1 & awk 'BEGIN {for (i = 0; i < 1e7; ++i) s += i; print s}'");
   for (const guests::Program& program : {spins, computes}) {
@@ -63,7 +64,7 @@ TEST(Kernel, TellsWhichDescriptorsAGuestLeavesOpen) {
 TEST(Kernel, HasTheCallsThatItsPageLists) {
   using guests::kernel::Calls;
   std::string page;
-  std::ifstream file(DRAWPROOF_SOURCE_DIR "/docs/reference/guests.md");
+  std::ifstream file(support::source_directory() + "/docs/reference/guests.md");
   for (std::string word; file >> word;) {
     page += " " + word;
   }
@@ -159,7 +160,8 @@ TEST(Kernel, SaysWhyAFileCannotRun) {
 }
 
 TEST(Kernel, RunsAProgramThatIsLinkedAtFixedAddresses) {
-  EXPECT_EQ(Hosts({guests::Program{DRAWPROOF_BINARY_DIR "/fixed_addresses", {"mapping"}}}).printed,
+  EXPECT_EQ(Hosts({guests::Program{support::build_directory() + "/fixed_addresses", {"mapping"}}})
+                .printed,
             "1\n");
 }
 
@@ -205,7 +207,7 @@ TEST(GuestsInTrials, AnExitCodeIsToldAndAFailureStartsAgain) {
 }
 
 TEST(GuestsInTrials, ACallThatIsNotSimulatedEndsTheRunOnceAndBlamesNobody) {
-  const guests::Program program{DRAWPROOF_BINARY_DIR "/offender.guest", {"queue"}};
+  const guests::Program program{support::build_directory() + "/offender.guest", {"queue"}};
   const std::string why =
       "it calls msgget(key = 0, flags = 0600) for System V message queues, which is not simulated, "
       "in main";

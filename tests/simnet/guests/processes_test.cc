@@ -4,6 +4,7 @@
 #include <set>
 
 #include "tests/simnet/guests/hosts.h"
+#include "tests/support/directories.h"
 
 namespace guests_test {
 namespace {
@@ -48,7 +49,7 @@ TEST(Processes, ACrashOfTheHostEndsThemAll) {
 }
 
 TEST(Processes, TheCrashOfAChildIsReportedAndItsParentGoesOn) {
-  Hosts hosts({shell("exec 2>&-; '" DRAWPROOF_BINARY_DIR
+  Hosts hosts({shell("exec 2>&-; '" + support::build_directory() +
                      "/offender.guest' null; echo $?; yes | head -n 1")});
   EXPECT_EQ(hosts.printed, "139\ny\n");
   ASSERT_EQ(hosts.world.aborts().size(), 1U) << "SIGPIPE is no crash";
@@ -147,7 +148,7 @@ TEST(Processes, AGuestThatRemovesItsOwnProgramFailsAlone) {
 
 TEST(Processes, ArgumentsAndStacksMayBeAsLargeAsOnLinux) {
   EXPECT_EQ(Hosts({shell("/bin/echo $(seq 20000) | wc -w")}).printed, "20000\n");
-  const std::string deep = "'" DRAWPROOF_BINARY_DIR "/offender.guest' deep; echo $?; ";
+  const std::string deep = "'" + support::build_directory() + "/offender.guest' deep; echo $?; ";
   EXPECT_EQ(Hosts({shell("exec 2>&-; " + deep + "ulimit -s 65536; " + deep)}).printed, "139\n0\n");
 }
 

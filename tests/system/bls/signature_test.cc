@@ -1,4 +1,5 @@
 #include "system/bls/signature.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -19,7 +20,7 @@ struct Signed {
 
 std::vector<Signed> made_by_noble() {
   std::vector<Signed> all;
-  std::ifstream lines(DRAWPROOF_SOURCE_DIR "/tests/system/bls/noble_vectors.txt");
+  std::ifstream lines(support::source_directory() + "/tests/system/bls/noble_vectors.txt");
   for (std::string verdict, key, message, signature;
        lines >> verdict >> key >> message >> signature;) {
     all.push_back({verdict == "valid", unhex(key), unhex(message), unhex(signature)});

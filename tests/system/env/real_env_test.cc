@@ -5,9 +5,10 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "tests/support/directories.h"
+#include "tests/support/folder.h"
 #include "tests/system/env/contract.h"
 #include "tests/system/serve/free_address.h"
-#include "tests/support/folder.h"
 
 namespace contract {
 namespace {
@@ -26,8 +27,8 @@ struct Apart {
   Apart() {
     folder.write("deployment.json", R"({"name": "left"}
 {"name": "right"})");
-    const std::string command =
-        "'" DRAWPROOF_SOURCE_DIR "/system/serve/cluster/certificates' '" + folder.path() + "'";
+    const std::string command = "'" + support::source_directory() +
+                                "/system/serve/cluster/certificates' '" + folder.path() + "'";
     EXPECT_EQ(std::system((command + " >/dev/null").c_str()), 0);
   }
 

@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "system/serve/commands/stop.h"
+#include "tests/support/directories.h"
 
 namespace {
 
@@ -27,7 +28,7 @@ void write_and_break(const std::string& path) {
 }
 
 TEST(InvariantDeathTest, AServerStopsWithoutWritingAnythingMore) {
-  const std::string path = DRAWPROOF_BINARY_DIR "/invariant_test.txt";
+  const std::string path = support::build_directory() + "/invariant_test.txt";
   EXPECT_EXIT(write_and_break(path), testing::ExitedWithCode(5),
               "invariant broken at .*: all is well");
   std::string text;

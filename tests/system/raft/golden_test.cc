@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/support/directories.h"
 #include "tests/system/raft/transcript.h"
 
 namespace {
@@ -24,7 +25,7 @@ Cluster::Setup cluster_of(std::size_t voters, std::size_t learners = 0, NodeId s
 void compare(Transcript& transcript, const std::string& name) {
   EXPECT_EQ(transcript.cluster().safety.violation(), "");
   const std::string path =
-      std::string(DRAWPROOF_SOURCE_DIR) + "/tests/system/raft/golden/" + name + ".txt";
+      support::source_directory() + "/tests/system/raft/golden/" + name + ".txt";
   if (std::getenv("DRAWPROOF_REWRITE_GOLDEN") != nullptr) {
     std::ofstream(path) << transcript.text();
   }

@@ -8,6 +8,7 @@
 
 #include "properties/lottery/universe/audit.h"
 #include "system/serve/backup/restore.h"
+#include "tests/support/directories.h"
 #include "tests/system/serve/lotteries.h"
 #include "tests/system/serve/visitor.h"
 
@@ -115,9 +116,8 @@ TEST_F(Backups, APayoutSinceIsNamed) {
 
 // A restore that only named the lost payout has made this folder. Its balance was paid out again.
 TEST_F(Backups, TheAuditFindsAPayoutThatWasMadeTwice) {
-  const std::string command = "tar xzf '" DRAWPROOF_SOURCE_DIR
-                              "/tests/system/serve/paid-twice.tar.gz' -C '" +
-                              folder.path() + "'";
+  const std::string command = "tar xzf '" + support::source_directory() +
+                              "/tests/system/serve/paid-twice.tar.gz' -C '" + folder.path() + "'";
   ASSERT_EQ(std::system(command.c_str()), 0);  // NOLINT(cert-env33-c): our own words
   const properties::Audit audit = properties::audit({folder.file("paid-twice")}, {});
   EXPECT_EQ(audit.report.verdict, properties::Verdict::safety_violated);

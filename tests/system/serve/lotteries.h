@@ -7,6 +7,7 @@
 
 #include "system/serve/crowd.h"
 #include "system/serve/house/house.h"
+#include "tests/support/directories.h"
 #include "tests/support/folder.h"
 #include "tests/system/serve/free_address.h"
 
@@ -41,7 +42,7 @@ inline void trade(const support::Folder& folder) {
 
 // That of tests/e2e/released/data. Returns its path.
 inline std::string released_lottery(const support::Folder& folder) {
-  const std::string command = "tar xzf '" DRAWPROOF_SOURCE_DIR
+  const std::string command = "tar xzf '" + support::source_directory() +
                               "/tests/e2e/released/9597489/lottery-data.tar.gz' -C '" +
                               folder.path() + "'";
   EXPECT_EQ(std::system(command.c_str()), 0) << command;  // NOLINT(cert-env33-c): our own words

@@ -9,6 +9,7 @@
 #include "properties/lottery/universe/audit.h"
 #include "system/rpc/codec.h"
 #include "system/store/database.h"
+#include "tests/support/directories.h"
 #include "tests/support/folder.h"
 #include "tests/system/serve/lotteries.h"
 #include "tests/system/serve/visitor.h"
@@ -74,7 +75,7 @@ TEST(Released, TheLotteryOf9597489GoesOn) {
 }
 
 TEST(Released, TheClusterOf9597489IsUnderstood) {
-  const std::string stored = DRAWPROOF_SOURCE_DIR "/tests/e2e/released/9597489/cluster";
+  const std::string stored = support::source_directory() + "/tests/e2e/released/9597489/cluster";
   const Plan plan = plan_cluster(stored + "/deployment.json", stored, {"ledger-1"});
   EXPECT_EQ(plan.sites.size(), 12u);
   EXPECT_EQ(plan.gates.at("ledger-3").port, 7111);

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "tests/support/directories.h"
 #include "tests/traces/compose/compose_command.h"
 
 namespace compose_command_test {
@@ -115,7 +116,8 @@ TEST_F(SystemChoice, NeitherAFindingNorATemporaryFileReplacesAFileOfSomebodyElse
   folder_.write("trace.json.part", "mine");
   expect({"test", "compose.yaml", "--seed", "1", "--save-trace", "trace.json"}, 1);
   EXPECT_EQ(read("trace.json.part"), "mine");
-  const std::string of_lottery = DRAWPROOF_SOURCE_DIR "/tests/e2e/released/580e893b/trace.json";
+  const std::string of_lottery =
+      support::source_directory() + "/tests/e2e/released/580e893b/trace.json";
   expect({"diff", "trace.json", of_lottery}, 2, {"expected the trace of a Compose file"});
 }
 

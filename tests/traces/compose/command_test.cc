@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "system/input/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/compose/compose_command.h"
 
 namespace compose_command_test {
@@ -151,8 +152,8 @@ TEST_F(ComposeCommand, SometimesAndReachableAreQuotas) {
 }
 
 TEST_F(ComposeCommand, AssertionsAndRandomNumbersGoThroughTheLibrary) {
-  services_ =
-      "  a: {command: ['" DRAWPROOF_BINARY_DIR "/asserter'], x-drawproof: {role: client}}\n";
+  services_ = "  a: {command: ['" + support::build_directory() +
+              "/asserter'], x-drawproof: {role: client}}\n";
   const Ended ended =
       expect({"test", "compose.yaml", "--seeds", "1..20", "--repeat-check", "--json"}, 1);
   const auto findings = input::parse_json(ended.out, "output").at("findings");

@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "system/input/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace compose_command_test {
@@ -39,8 +40,9 @@ class ComposeCommand : public testing::Test {
 
   // Takes a project of false_passes/ instead.
   void copy(const std::string& project) {
-    std::filesystem::copy(DRAWPROOF_SOURCE_DIR "/tests/traces/compose/false_passes/" + project,
-                          folder_.path(), std::filesystem::copy_options::recursive);
+    std::filesystem::copy(
+        support::source_directory() + "/tests/traces/compose/false_passes/" + project,
+        folder_.path(), std::filesystem::copy_options::recursive);
   }
   void edit(const std::string& file, const std::string& from, const std::string& to) {
     std::string text = read(file);

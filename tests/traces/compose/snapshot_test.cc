@@ -8,6 +8,7 @@
 #include "properties/engine/processes/replays.h"
 #include "properties/engine/trace/writer.h"
 #include "system/text/text.h"
+#include "tests/support/directories.h"
 #include "tests/traces/compose/compose_command.h"
 #include "traces/compose/compose.h"
 #include "traces/trial/play.h"
@@ -28,7 +29,7 @@ class Snapshots : public ComposeCommand {
   }
   void add_sharer() {
     top_ = "x-drawproof: {faults: [pause], duration: 3s}\n";
-    services_ = "  sharer: {command: ['" DRAWPROOF_BINARY_DIR "/sharer']}\n";
+    services_ = "  sharer: {command: ['" + support::build_directory() + "/sharer']}\n";
     add_late_client("sleep 4");
   }
 

@@ -14,6 +14,7 @@
 #include "properties/engine/search/aimed/aims.h"
 #include "properties/engine/search/aimed/races.h"
 #include "system/input/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace witnesses_test {
@@ -21,7 +22,7 @@ namespace {
 
 using RaceKind = aim::SeenRace::Kind;
 
-constexpr const char* kProject = DRAWPROOF_SOURCE_DIR "/tests/traces/compose/witnesses";
+const std::string kProject = support::source_directory() + "/tests/traces/compose/witnesses";
 // As in the programs there.
 constexpr std::int64_t kLimit_us = 3'000'000;
 constexpr std::int64_t kRival_us = 1'200'000;
@@ -232,8 +233,7 @@ TEST(Witnesses, EachKindOfAimedFaultHasItsOwn) {
   for (const std::string& what : kinds) {
     EXPECT_NE(std::ranges::count(all, what, &Witness::what), 0) << "no witness for: " << what;
   }
-  const std::string program =
-      input::read_text_file(kProject + std::string("/witnesses.py"), 1 << 20);
+  const std::string program = input::read_text_file(kProject + "/witnesses.py", 1 << 20);
   for (const Witness& witness : all) {
     EXPECT_EQ(std::ranges::count(all, witness.name, &Witness::name), 1) << witness.name;
     EXPECT_NE(program.find("@witness\ndef " + witness.name + "("), std::string::npos)

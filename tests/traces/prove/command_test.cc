@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "faults/input.h"
+#include "tests/support/directories.h"
 #include "tests/traces/program.h"
 
 namespace cli_test {
@@ -113,7 +114,7 @@ TEST_F(Prove, RefusesWhatCannotFitOrMakesNoSense) {
 class ProveABug : public Prove {
  protected:
   static std::string with_bug(const char* id) {
-    return std::string(DRAWPROOF_BINARY_DIR "/bugs/drawproof-") + id;
+    return support::build_directory() + "/bugs/drawproof-" + id;
   }
   void SetUp() override {
     if (!std::filesystem::exists(with_bug("M25"))) {

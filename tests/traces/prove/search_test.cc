@@ -1,5 +1,6 @@
 // The exhaustive search, on models whose states can be counted by hand.
 #include "traces/exhaustive/search.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -120,13 +121,13 @@ TEST(Exhaustive, AModelThatThrowsEndsTheSearch) {
 }
 
 TEST(Exhaustive, TheExampleSellsASeatTwiceUnlessItLooksAgain) {
-  const cli_test::Ended plain = cli_test::run_program(DRAWPROOF_BINARY_DIR "/seat", {});
+  const cli_test::Ended plain = cli_test::run_program(support::build_directory() + "/seat", {});
   EXPECT_EQ(plain.code, 1);
   EXPECT_TRUE(
       plain.out.starts_with("1 clerk 1 sees a free seat\n2 clerk 2 sees a free seat\n"
                             "3 clerk 1 sells it\n4 clerk 2 sells it\nit is sold twice"))
       << plain.out;
-  EXPECT_EQ(cli_test::run_program(DRAWPROOF_BINARY_DIR "/seat", {"checked"}).code, 0);
+  EXPECT_EQ(cli_test::run_program(support::build_directory() + "/seat", {"checked"}).code, 0);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // The command line of a trial: its exit codes, and what it prints.
 #include "traces/trial/program.h"
+#include "tests/support/directories.h"
 
 #include <gtest/gtest.h>
 
@@ -32,7 +33,7 @@ class Program : public testing::Test {
   }
   bool printed(const std::string& text) const { return out_.find(text) != std::string::npos; }
 
-  const std::string findings_ = std::string(DRAWPROOF_BINARY_DIR) + "/trial_findings/" +
+  const std::string findings_ = support::build_directory() + "/trial_findings/" +
                                 testing::UnitTest::GetInstance()->current_test_info()->name();
   std::string out_;
   std::string err_;
@@ -185,7 +186,7 @@ TEST_F(Program, OnlyWhatSomebodyFollows) {
 // Runs the example under this name. Returns its exit code and what it prints.
 std::pair<int, std::string> run_example(const std::string& name) {
   const std::string command =
-      "cd '" DRAWPROOF_BINARY_DIR "' && bash -c 'exec -a " + name +
+      "cd '" + support::build_directory() + "' && bash -c 'exec -a " + name +
       " ./lost_row run --seeds 1..20 --explain 3m --findings trial_findings' 2>&1";
   std::FILE* out = popen(command.c_str(), "r");
   std::string text;
@@ -198,7 +199,7 @@ std::pair<int, std::string> run_example(const std::string& name) {
 
 // README.md shows what it prints.
 TEST(Examples, SqliteLosesARowUnlessItSyncsTheDirectory) {
-  if (!std::filesystem::exists(DRAWPROOF_BINARY_DIR "/lost_row")) {
+  if (!std::filesystem::exists(support::build_directory() + "/lost_row")) {
     GTEST_SKIP() << "guests do not run under a sanitizer";
   }
   const auto [lost, why] = run_example("lost_row");
@@ -210,7 +211,7 @@ TEST(Examples, SqliteLosesARowUnlessItSyncsTheDirectory) {
   const auto words_of = [](const std::string& text) {
     return std::regex_replace(text, std::regex("[0-9. ]|, within.*"), "");
   };
-  std::ifstream page(DRAWPROOF_SOURCE_DIR "/README.md");
+  std::ifstream page(support::source_directory() + "/README.md");
   std::string line;
   while (std::getline(page, line) && line.find("seeds, the first is") == line.npos) {
   }

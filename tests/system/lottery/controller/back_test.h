@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "system/lottery/controller/forecast.h"
+#include "tests/support/directories.h"
 
 namespace lottery_test {
 
@@ -18,7 +19,7 @@ struct RealDraw {
 };
 
 inline std::vector<RealDraw> real_draws() {
-  std::ifstream in(DRAWPROOF_SOURCE_DIR "/tests/system/lottery/controller/sales.csv");
+  std::ifstream in(support::source_directory() + "/tests/system/lottery/controller/sales.csv");
   std::vector<RealDraw> draws;
   std::int64_t pool = 0;
   for (std::string line; std::getline(in, line);) {
