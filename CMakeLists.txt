@@ -52,8 +52,11 @@ find_program(CCACHE ccache)
 if(CCACHE)
   # The sloppiness lets ccache keep what was compiled with precompiled headers. In depend mode a miss
   # costs no extra run of the preprocessor. Huge pages save the compiler a part of its page faults.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${CCACHE})
+  set(cache_settings CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
+  if(NOT DRAWPROOF_DEBUG_INFO)  # which holds the path of the checkout
+    list(APPEND cache_settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR})  # so that all checkouts share the cache
+  endif()
+  set(CMAKE_CXX_COMPILER_LAUNCHER env ${cache_settings} GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${CCACHE})
 endif()
 find_program(MOLD mold)
 if(MOLD)
@@ -67,10 +70,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-mismatched-new-delete)
 endif()
 if(DRAWPROOF_UNITY)
-  # Most of what a source costs is templates of Asio, JSON and the standard library, which its
-  # neighbours instantiate too.
   set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 256)
+  include(system/batches.cmake)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # A coroutine's frame may hold types of its own file's unnamed namespace: no included file is
     # a header here.
@@ -139,6 +140,9 @@ drawproof_library(linearizability properties/linearizability ROOMS files transac
 
 drawproof_add_library(core STATIC)  # the engine, and what it needs above the simulator
 drawproof_compile_quickly(drawproof_core)
+if(DRAWPROOF_UNITY)
+  target_precompile_headers(drawproof_core PRIVATE ${drawproof_common_header_list})
+endif()
 drawproof_library(text       system/text     INTO core DEPS input)
 drawproof_library(calls      simnet/calls    INTO core ROOMS protocols splitting DEPS text simnet)
 drawproof_library(guest_rows properties/rows INTO core DEPS calls sqlite OpenSSL::Crypto)
@@ -150,6 +154,7 @@ drawproof_library(exhaustive traces/exhaustive INTO core DEPS engine model)
 
 drawproof_add_library(tools STATIC)
 drawproof_compile_quickly(drawproof_tools)
+drawproof_common_headers(drawproof_tools)
 drawproof_library(fuzz       traces/fuzz     INTO tools DEPS engine sqlite)
 drawproof_library(story      traces/story    INTO tools DEPS engine script)
 drawproof_library(run_diff   traces/explain  INTO tools DEPS story)

@@ -33,20 +33,23 @@ target_link_libraries(drawproof_asio PUBLIC Boost::headers)
 set(drawproof_common_header_list
   <boost/asio/any_io_executor.hpp> <boost/asio/as_tuple.hpp> <boost/asio/awaitable.hpp>
   <boost/asio/co_spawn.hpp> <boost/asio/ip/tcp.hpp> <boost/asio/use_awaitable.hpp> <boost/describe.hpp>
-  <nlohmann/json.hpp> <algorithm> <chrono> <deque> <functional> <map> <memory> <optional> <set>
-  <source_location> <string> <variant> <vector>)
+  <nlohmann/json.hpp> [["system/input/format.h"]] <algorithm> <charconv> <chrono> <deque> <filesystem> <fstream>
+  <functional> <map> <memory> <optional> <ranges> <set> <source_location> <span> <sstream> <string> <variant> <vector>)
 if(DRAWPROOF_UNITY)
   target_precompile_headers(drawproof_asio PRIVATE ${drawproof_common_header_list})
 endif()
-# The same headers for other targets that are compiled alike.
+# The same headers for other targets. With another level of optimisation than that of its precompiled header, g++ 12
+# crashes, so `core` has one for -Og.
 function(drawproof_common_headers target)
-  if(DRAWPROOF_UNITY)
+  get_target_property(options ${target} COMPILE_OPTIONS)
+  if(DRAWPROOF_UNITY AND options MATCHES "-Og")
+    target_precompile_headers(${target} REUSE_FROM drawproof_core)
+  elseif(DRAWPROOF_UNITY)
     target_precompile_headers(${target} REUSE_FROM drawproof_asio)
   endif()
 endfunction()
-# Some do not use Asio. Others have flags of their own: with another level of optimisation than that of its
-# precompiled header, g++ 12 crashes.
-set(drawproof_without_common_headers probe sqlite bls crypto raft script linearizability guests simnet)
+# Some do not use Asio, and others are compiled with -O2.
+set(drawproof_without_common_headers probe input sqlite bls crypto raft script linearizability guests simnet)
 
 # For code that neither a universe nor a user of the lottery waits for. -Og compiles a quarter faster than
 # -O1, and also faster than -O0, which has to emit every inline function.
@@ -113,7 +116,8 @@ function(drawproof_library name folder)
   drawproof_link(drawproof_${name} PUBLIC ${ARG_DEPS})
   if(ARG_COLD)
     drawproof_compile_quickly(drawproof_${name})
-  elseif(NOT name IN_LIST drawproof_without_common_headers)
+  endif()
+  if(NOT name IN_LIST drawproof_without_common_headers)
     drawproof_common_headers(drawproof_${name})
   endif()
   if(folder MATCHES "^system/")

@@ -21,7 +21,7 @@ std::string text_of(const std::filesystem::path& file) {
 std::string copy_of(const nlohmann::json& catalogue, const std::string& file,
                     const std::string& source) {
   if (catalogue.contains("guards")) {
-    return switches::with_guards(source, text_of(source), switches::guards_in(catalogue, file));
+    return switches::with_guards(file, text_of(source), switches::guards_in(catalogue, file));
   }
   std::vector<switches::Change> changes;
   for (const nlohmann::json& bug : catalogue.at("bugs")) {
@@ -29,7 +29,7 @@ std::string copy_of(const nlohmann::json& catalogue, const std::string& file,
       changes.push_back({bug.at("id"), bug.at("search"), bug.at("replace")});
     }
   }
-  return switches::with_switches(source, text_of(source), changes);
+  return switches::with_switches(file, text_of(source), changes);
 }
 
 void write_copy(const std::string& text, const std::filesystem::path& copy) {

@@ -13,6 +13,7 @@ target_sources(drawproof_cli PRIVATE ${cli_sources} ${version_source})
 add_dependencies(drawproof_cli drawproof_commit)
 drawproof_link(drawproof_cli PUBLIC commands)
 drawproof_compile_quickly(drawproof_cli)
+drawproof_common_headers(drawproof_cli)
 
 if(DRAWPROOF_LOTTERY)
   add_library(drawproof_main OBJECT ${PROJECT_SOURCE_DIR}/traces/cli/main/main.cc)

@@ -4,3 +4,4 @@ drawproof_library(lottery_commands traces/lottery INTO lottery_cli
 drawproof_words(lottery_cli traces/lottery/witness/words.js traces/lottery/witness/narration.h witness::words_script)
 drawproof_link(drawproof_lottery_cli PUBLIC cli)  # for traces/version.h
 drawproof_compile_quickly(drawproof_lottery_cli)
+drawproof_common_headers(drawproof_lottery_cli)
