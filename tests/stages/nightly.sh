@@ -238,6 +238,8 @@ slurm() {
   tests/e2e/slurm "$build"
 }
 
+alone() { tests/compile_alone; }
+
 build_sanitized_tests() {
   cmake -B "$PWD/build/matrix/clang-asan" -DDRAWPROOF_TESTS=ON -Wno-dev >/dev/null
   cmake --build "$PWD/build/matrix/clang-asan"
