@@ -53,8 +53,12 @@ if(CCACHE)
   # The sloppiness lets ccache keep what was compiled with precompiled headers. In depend mode a miss
   # costs no extra run of the preprocessor. Huge pages save the compiler a part of its page faults.
   set(cache_settings CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1)
-  if(NOT DRAWPROOF_DEBUG_INFO)  # which holds the path of the checkout
-    list(APPEND cache_settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR})  # so that all checkouts share the cache
+  if(NOT DRAWPROOF_DEBUG_INFO)
+    # Checkouts share the cache, so no object may contain the path of one, as debug information does. __FILE__ then
+    # starts at the root of the checkout, whether ccache gives the compiler absolute or relative paths.
+    list(APPEND cache_settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR})
+    cmake_path(RELATIVE_PATH PROJECT_SOURCE_DIR BASE_DIRECTORY ${PROJECT_BINARY_DIR} OUTPUT_VARIABLE checkout)
+    add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fmacro-prefix-map=${checkout}/=)
   endif()
   set(CMAKE_CXX_COMPILER_LAUNCHER env ${cache_settings} GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${CCACHE})
 endif()

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "tests/support/directories.h"
 #include "tests/support/folder.h"
 #include "tests/traces/trial/captured.h"
 
@@ -106,7 +107,11 @@ TEST_F(Statuses, ASummaryThatCannotBeWrittenIsRefused) {
 }
 
 TEST_F(Statuses, SarifNamesTheSourceOfTheTrialAndDescribesItsRules) {
+  // The compiler may name this file from the root of the checkout.
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(support::source_directory());
   job(true);
+  std::filesystem::current_path(before);
   const faults::Json run = faults::Json::parse(text_in("s.sarif")).at("runs").at(0);
   const faults::Json place = run.at("results").at(0).at("locations").at(0).at("physicalLocation");
   const std::string uri = place.at("artifactLocation").at("uri");
