@@ -46,7 +46,7 @@ drawproof_separate_edited_sources()
 # Sets `out` to the path by which a batch includes `source`.
 function(drawproof_include_path out source)
   cmake_path(IS_PREFIX PROJECT_BINARY_DIR ${source} is_generated)
-  if(is_generated)
+  if(is_generated AND NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
     file(RELATIVE_PATH path ${PROJECT_BINARY_DIR}/batches ${source})
   else()
     file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${source})
