@@ -238,7 +238,7 @@ target_link_libraries(bench_years PRIVATE drawproof::lottery drawproof::simnet) 
 # The chart of docs/reference/measurements.md.
 file(GLOB forecast_chart_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/bench/forecast_chart/*.cc)
 add_executable(forecast_chart EXCLUDE_FROM_ALL ${forecast_chart_sources})
-target_link_libraries(forecast_chart PRIVATE drawproof::lottery drawproof::simnet)
+target_link_libraries(forecast_chart PRIVATE drawproof::lottery drawproof::simnet test_directories)
 # Are drawn numbers random? Needs ent and dieharder.
 file(GLOB randomness_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/system/randomness/*.cc)
 add_executable(randomness_numbers EXCLUDE_FROM_ALL ${randomness_sources})
