@@ -197,6 +197,8 @@ add_test(NAME planted_bugs_mechanism
   COMMAND ${PROJECT_SOURCE_DIR}/tests/planted_bugs ${PROJECT_SOURCE_DIR}
           ${PROJECT_BINARY_DIR}/planted_bugs)
 set_tests_properties(planted_bugs_mechanism PROPERTIES LABELS slow_nightly TIMEOUT 600)
+add_test(NAME batches COMMAND ${PROJECT_SOURCE_DIR}/tests/batches ${PROJECT_BINARY_DIR})
+set_tests_properties(batches PROPERTIES LABELS slow_nightly TIMEOUT 600 SKIP_RETURN_CODE 77)
 include(tests/stages/stages.cmake)
 add_test(NAME linters COMMAND ${PROJECT_SOURCE_DIR}/tests/linters/test)
 set_tests_properties(linters PROPERTIES LABELS slow_nightly TIMEOUT 600 SKIP_RETURN_CODE 77)
