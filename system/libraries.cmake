@@ -48,7 +48,7 @@ function(drawproof_common_headers target)
     target_precompile_headers(${target} REUSE_FROM drawproof_asio)
   endif()
 endfunction()
-# Some do not use Asio, and others are compiled with -O2.
+# These do not use Asio, or have compiler flags of their own.
 set(drawproof_without_common_headers probe input sqlite bls crypto raft script linearizability guests simnet)
 
 # For code that neither a universe nor a user of the lottery waits for. -Og compiles a quarter faster than

@@ -6,7 +6,7 @@
 
 namespace support {
 
-// The root of the checkout. Both are absolute, without a slash at the end.
+// The root of the checkout, and the build directory: absolute paths without a trailing slash.
 std::string source_directory();
 std::string build_directory();
 
