@@ -132,13 +132,14 @@ std::string branch_text(const Branch& branch) {
   return points.dump();
 }
 
+// The point that labels an aimed run may be at time 0.
 std::optional<Branch> branch_from_text(const std::string& text) {
   constexpr std::int64_t kLatest_ms = 365 * faults::kDay_ms;
   try {
     Branch branch;
     for (const faults::Json& each : faults::Json::parse(text)) {
       const Point point{each.at(0), each.at(1), each.at(2), each.at(3), each.at(4)};
-      if (point.at_ms <= (branch.empty() ? 0 : branch.back().at_ms) || point.at_ms > kLatest_ms) {
+      if (point.at_ms <= (branch.empty() ? -1 : branch.back().at_ms) || point.at_ms > kLatest_ms) {
         return std::nullopt;
       }
       branch.push_back(point);

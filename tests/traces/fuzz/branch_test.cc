@@ -95,9 +95,9 @@ TEST(Branch, HasNoKindOfFaultThatTheScenarioLeavesOut) {
 }
 
 TEST(Branch, ItsTextIsReadBackAndOthersAreRefused) {
-  const fuzz::Branch branch{{1, UINT64_MAX, false, true, UINT32_MAX}, {2, 3}};
+  const fuzz::Branch branch{{0, UINT64_MAX, false, true, UINT32_MAX}, {2, 3}};
   EXPECT_EQ(fuzz::branch_from_text(fuzz::branch_text(branch)), branch);
-  for (const char* const text : {"", "[[1]]", "[[1,2,3,4,5]]", "[[0,1,true,true,0]]",
+  for (const char* const text : {"", "[[1]]", "[[1,2,3,4,5]]", "[[-1,1,true,true,0]]",
                                  "[[5,1,true,true,0],[5,2,true,true,0]]"}) {
     EXPECT_EQ(fuzz::branch_from_text(text), std::nullopt) << text;
   }
