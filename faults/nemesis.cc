@@ -5,6 +5,7 @@
 
 #include "faults/network.h"
 #include "faults/struck_call.h"
+#include "system/probe/invariant.h"
 
 namespace faults {
 namespace {
@@ -53,18 +54,44 @@ void Nemesis::start() { start(-1); }
 
 void Nemesis::start(std::int64_t armed_ms) {
   for (std::size_t i = 0; i < plan_.faults.size(); ++i) {
-    const Fault& fault = plan_.faults[i];
-    if (shape_of(fault.kind).aimed) {
-      schedule(i, fault.at_ms, [this, i] { aim(aim_.due(i, plan_.faults[i])); });
-    } else if (Triggers::waits(fault)) {
-      wait_for_trigger(i, fault.at_call && fault.at_ms == armed_ms);
-    } else if (fault.kind == Kind::power_cut_when) {
-      schedule(i, fault.at_ms, [this, i] { watching_.insert(i); });
-      schedule_end(i);
-    } else {
-      schedule(i, fault.at_ms, [this, i] { strike(i); });
-      schedule_end(i);
-    }
+    schedule_start(i, armed_ms);
+  }
+}
+
+void Nemesis::schedule_start(std::size_t i, std::int64_t armed_ms) {
+  const Fault& fault = plan_.faults[i];
+  if (shape_of(fault.kind).aimed) {
+    schedule(i, fault.at_ms, [this, i] { aim(aim_.due(i, plan_.faults[i])); });
+  } else if (Triggers::waits(fault)) {
+    wait_for_trigger(i, fault.at_call && fault.at_ms == armed_ms);
+  } else if (fault.kind == Kind::power_cut_when) {
+    schedule(i, fault.at_ms, [this, i] { watching_.insert(i); });
+    schedule_end(i);
+  } else {
+    schedule(i, fault.at_ms, [this, i] { strike(i); });
+    schedule_end(i);
+  }
+}
+
+void Nemesis::reserve(std::size_t faults) {
+  plan_.faults.reserve(faults);
+  acts_.reserve(faults);
+}
+
+std::size_t Nemesis::add(Fault fault) {
+  const std::size_t index = acts_.size();
+  invariant(index < std::min(plan_.faults.capacity(), acts_.capacity()),
+            "faults do not move in memory while triggers point to them");
+  acts_.push_back(fault);
+  plan_.faults.push_back(std::move(fault));
+  schedule_start(index, -1);
+  return index;
+}
+
+void Nemesis::end_now(std::size_t index) {
+  if (active_.contains(index)) {
+    acts_[index].for_ms = plan_.faults[index].for_ms = to_ms(world_.now()) - acts_[index].at_ms;
+    end(index);
   }
 }
 

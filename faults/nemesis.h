@@ -52,6 +52,13 @@ class Nemesis {
   void start(std::int64_t armed_ms);
   // REQUIRES: the plan has been empty so far. Call start() again afterwards.
   void set_plan(Plan plan);
+  // Makes room for add(). REQUIRES: before start().
+  void reserve(std::size_t faults);
+  // Appends a fault to the plan of a run that is under way, and returns its index. REQUIRES: there
+  // is room, and its time is not past.
+  std::size_t add(Fault fault);
+  // Ends a fault that has struck at the present time, which the plan then has as its end.
+  void end_now(std::size_t index);
   // The run goes on exactly as if the plan lacked this fault. REQUIRES: after start(), and no event
   // of the fault's time or later has run.
   void withdraw(std::size_t index);
@@ -117,6 +124,7 @@ class Nemesis {
   };
 
   void schedule(std::size_t index, std::int64_t at_ms, std::function<void()> action);
+  void schedule_start(std::size_t index, std::int64_t armed_ms);
   void schedule_end(std::size_t index);
   void wait_for_trigger(std::size_t index, bool at_once);
   void strike_at_trigger(std::size_t index);

@@ -23,7 +23,8 @@ constexpr int kCheckpointPages = 40;
 std::int64_t price_of(const Scenario& scenario, std::uint64_t seed) {
   constexpr std::int64_t kMore = 6;
   simnet::Random random(simnet::StreamKey(0).child(seed).child("price"));
-  return scenario.price == 0 ? 0 : scenario.price + random.between(0, kMore);
+  return scenario.price +
+         (scenario.price == 0 || scenario.is_scripted ? 0 : random.between(0, kMore));
 }
 
 std::int64_t unix_us_at(std::int64_t seconds) {
@@ -95,6 +96,7 @@ lottery::Deployment deployment_of(const Scenario& scenario, std::uint64_t seed) 
   }
   deployment.requests_per_server = scenario.requests_per_server;
   deployment.guards_bootstrap = scenario.guards_bootstrap;
+  deployment.has_scripted_staff = scenario.is_scripted;
   deployment.admissions = scenario.admissions;
   deployment.history = history_of(scenario, seed);
   lottery::LedgerOptions& ledger = deployment.ledger;

@@ -198,6 +198,8 @@ std::vector<Scenario> in_lasting_states(const Scenario& scene) {
     changed.name += "_" + std::string(state.name);
     changed.scene = scene.scene;
     changed.scene->state = state.name;
+    changed.scene->is_first =
+        scene.scene->is_first && state.name == kSilentState;  // retries run only there
     state.enter(changed);
   }
   return all;

@@ -234,6 +234,7 @@ Scenario read(const faults::Json& json, const std::string& where) {
   s.guards_bootstrap = fields.boolean_or("guards_bootstrap", false);
   s.has_garbled_input = fields.boolean_or("garbled_input", false);
   s.judges_outcomes_only = fields.boolean_or("outcomes_only", false);
+  s.is_scripted = fields.boolean_or("scripted", false);
   s.phones = fields.integer_or("phones", 0, 0, 100'000);
   s.curious = fields.integer_or("curious", 0, 0, 100);
   read_players(fields, s);
@@ -375,6 +376,7 @@ faults::Json to_json(const Scenario& s) {
   put_unless(json, "garbled_input", s.has_garbled_input, false);
   put_unless(json, "outcomes_only", s.judges_outcomes_only, false);
   put_unless(json, "guards_bootstrap", s.guards_bootstrap, false);
+  put_unless(json, "scripted", s.is_scripted, false);
   put_unless(json, "backups", s.has_backups, false);
   put_unless(json, "mixed", s.is_mixed, false);
   put_unless(json, "resend_percent", s.resend_percent, 0);

@@ -30,6 +30,7 @@ struct Mood {
 };
 
 inline constexpr const char* kDrillHost = "office";
+inline constexpr const char* kStaffHost = "staff";  // of a scripted scenario
 
 // What makes a scenario a scene: its people follow one path of the money on purpose.
 struct Scene {
@@ -39,6 +40,7 @@ struct Scene {
   std::int64_t drill_at_s = 0;
   // The scenario's own faults strike at random, so the search gives it new seeds and no aims.
   bool is_random = false;
+  bool is_first = false;  // the search begins with its single faults
   std::string state;  // the lasting state that its scenario has been put into; empty: none
 };
 
@@ -103,6 +105,7 @@ struct Scenario {
   bool has_backups = false;           // backups.h
   bool guards_bootstrap = false;      // as in a cluster (ledger/bootstrap_guard.h)
   bool judges_outcomes_only = false;  // PropertyRow::is_about_outcomes()
+  bool is_scripted = false;           // staff do only what Workload::steps says
   std::optional<Scene> scene;
   lottery::DeploymentSize size;
   probe::ThresholdValues thresholds;  // the others have their usual value

@@ -95,6 +95,9 @@ std::set<std::string> Scenario::hosts() const {
   if (drill() != lottery::DrillKind::none) {
     result.insert(kDrillHost);
   }
+  if (is_scripted) {
+    result.insert(kStaffHost);
+  }
   return result;
 }
 

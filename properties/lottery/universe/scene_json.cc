@@ -17,6 +17,7 @@ Scene scene_from_json(const faults::Json& json, const std::string& where,
   scene.aim_from_s = fields.integer_or("aim_from_s", 0, 0, faults::kDay_ms / 1000);
   scene.drill_at_s = fields.integer_or("drill_at_s", 0, 0, faults::kDay_ms / 1000);
   scene.is_random = fields.boolean_or("random", false);
+  scene.is_first = fields.boolean_or("first", false);
   scene.state = fields.text_or("state", "");
   if (!scene.state.empty() && std::ranges::count(lasting_state_names(), scene.state) == 0) {
     fields.fail("state", "silent, outage, backlog, pending, forgotten or smallest");
@@ -51,6 +52,7 @@ faults::Json to_json(const Scene& scene) {
                     {"drill_at_s", scene.drill_at_s},
                     {"random", scene.is_random},
                     {"workload", scene.workload}};
+  put_unless(json, "first", scene.is_first, false);
   put_unless(json, "state", scene.state, "");
   return json;
 }

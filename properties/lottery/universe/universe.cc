@@ -58,6 +58,7 @@ Universe::Universe(const Scenario& scenario, std::uint64_t seed, faults::Plan pl
   add_players();
   add_inspector();
   add_drill();
+  add_staff();
   for (const std::string& name : nemesis_.awaited()) {
     probes_.watch(name, [this, name] {
       if (const simnet::Host* host = world_.running_host()) {
@@ -118,6 +119,7 @@ env::Env& Universe::make_env(simnet::Host& host) {
       audited_ = std::max(audited_, kept->sequence);
     }
     if (const auto* recovered = event.as<lottery::LedgerRecovered>()) {
+      books_[emitter.name()] = {emitter.incarnation(), recovered->books};
       const std::uint64_t losses = emitter.disk().stats().disk_losses;
       if (std::exchange(disk_losses_[recovered->node], losses) < losses) {
         const auto site =
@@ -142,6 +144,14 @@ env::Env& Universe::make_env(simnet::Host& host) {
   return *envs_.back();
 }
 
+store::Database* Universe::books_of(const std::string& host) {
+  const auto opened = books_.find(host);
+  const simnet::Host& machine = *world_.find(host);
+  const bool is_open =
+      opened != books_.end() && machine.up() && machine.incarnation() == opened->second.first;
+  return is_open ? opened->second.second : nullptr;
+}
+
 std::size_t Universe::replicas_behind() const {
   const Reference& reference = oracle_.reference();
   return lottery::ledger_members(deployment_.sites).size() -
@@ -150,7 +160,11 @@ std::size_t Universe::replicas_behind() const {
              [&](const auto& replica) { return replica.second >= reference.committed_index(); }));
 }
 
-// What is not finished yet; empty when the universe is at rest.
+bool Universe::awaits(const Draw& draw) const {
+  return !draw.commitment.empty() && draw.state != DrawState::settled &&
+         !(is_stepped_ && draw.numbers_at_us() > sim_env::unix_us(world_.now()));
+}
+
 std::string Universe::unfinished() const {
   const ReferenceLedger& state = oracle_.reference().state();
   const std::int64_t unsettled = oracle_.reference().rows_of_the_bank() - state.settled_sequence();
@@ -166,15 +180,14 @@ std::string Universe::unfinished() const {
   add(static_cast<std::int64_t>(users) - static_cast<std::int64_t>(done_.size()),
       "of " + std::to_string(users) + " users are not finished" +
           (waiting == workload_.users.end() ? "" : " (" + waiting->name + " first)"));
+  add(static_cast<std::int64_t>(script_.steps.size() - script_.done),
+      "steps of staff are not done");
   add(static_cast<std::int64_t>(state.open_purchases().size()), "purchases are open");
   add(unsettled, "rows of the bank are not settled");
   add(std::ssize(state.open_payments()), "payments are open at the provider");
   add(std::ssize(oracle_.reference().unread_rows()), "rows of the provider are not read");
   add(std::ranges::count_if(state.draws(),
-                            [](const auto& draw) {
-                              return !draw.second.commitment.empty() &&
-                                     draw.second.state != DrawState::settled;
-                            }),
+                            [this](const auto& draw) { return awaits(draw.second); }),
       "draws are not settled");
   add(static_cast<std::int64_t>(replicas_behind()), "replicas are behind");
   const faults::Standing standing = scenario_.swarm_targets().as_minority;
@@ -211,18 +224,40 @@ bool Universe::advance(simnet::Time until, const std::function<bool(const Progre
   return true;
 }
 
-Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
-  const probe::Recording recording(probes_);
-  const probe::ThresholdScope thresholds(scenario_.thresholds);
-  const probe::TracepointScope monitors([this](const probe::Tracepoint& point) {
-    oracle_.observe(world_.now(), point);
-    if (watcher_ != nullptr && world_.running_host() != nullptr) {
-      watcher_->on_tracepoint(world_.now(), world_.running_host()->name(), point);
+// While it exists, the probes, thresholds and tracepoints of this process are those of the run.
+class Universe::Running {
+ public:
+  explicit Running(Universe& own)
+      : recording_(own.probes_),
+        thresholds_(own.scenario_.thresholds),
+        monitors_([&own](const probe::Tracepoint& point) {
+          own.oracle_.observe(own.world_.now(), point);
+          if (own.watcher_ != nullptr && own.world_.running_host() != nullptr) {
+            own.watcher_->on_tracepoint(own.world_.now(), own.world_.running_host()->name(), point);
+          }
+        }) {
+    if (!std::exchange(own.has_started_, true)) {
+      own.sqlite_steps_before_ = sqlite::steps();
+      own.nemesis_.start();
     }
-  });
-  sqlite_steps_before_ = sqlite::steps();
-  nemesis_.start();
-  const simnet::Time end_of_faults{std::chrono::seconds(scenario_.duration_s)};
+  }
+
+ private:
+  const probe::Recording recording_;
+  const probe::ThresholdScope thresholds_;
+  const probe::TracepointScope monitors_;
+};
+
+void Universe::run_until(simnet::Time until) {
+  const Running running(*this);
+  is_stepped_ = true;
+  world_.run_until(until);
+}
+
+Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
+  const Running running(*this);
+  const simnet::Time end_of_faults =
+      is_stepped_ ? world_.now() : simnet::Time(std::chrono::seconds(scenario_.duration_s));
   const simnet::Time end_of_grace = end_of_faults + std::chrono::seconds(scenario_.grace_s);
   bool going = advance(end_of_faults, keep_going);
   if (going) {
@@ -367,6 +402,11 @@ void Universe::judge_the_end(bool healed) {
     world_.aborts().push_back(
         {world_.now(), "ledger", "no disk of it can be read at the end: " + unreadable});
     return;
+  }
+  for (const auto& [id, draw] : oracle_.reference().state().draws()) {
+    if (is_stepped_ && draw.state != DrawState::settled && !awaits(draw)) {
+      final.draws_not_awaited.insert(id);
+    }
   }
   final.excusing_faults = outside_.faults_that_lose_data();
   // The many runs of a scene with aimed faults would all have much the same log.

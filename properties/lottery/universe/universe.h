@@ -30,6 +30,11 @@
 #include "system/lottery/simulated/client/overheard.h"
 #include "system/lottery/deployment/start.h"
 
+namespace lottery {
+class Client;
+class ScriptedStaff;
+}  // namespace lottery
+
 namespace properties {
 
 enum class Verdict {
@@ -110,6 +115,18 @@ class Universe {
   // ends early when it returns false.
   Report run(const std::function<bool(const Progress&)>& keep_going);
 
+  // A scripted run can also be made step by step. run() then ends the faults at once, and finishes
+  // it. Such a run does not wait for draws whose numbers are not due yet. REQUIRES of what is
+  // added: its time is in the future.
+  void run_until(simnet::Time until);
+  void add_user(User user);
+  void add_intent(const std::string& user, lottery::Intent intent);
+  void add_step(lottery::StaffStep step);
+  const Workload& workload() const { return workload_; }
+  bool is_staff_busy() const { return script_.done < script_.steps.size(); }
+  // What is not finished yet; empty when the run is idle.
+  std::string unfinished() const;
+
   // Records every event and every random choice of the run. REQUIRES: before run().
   void record();
   simnet::Recording recording() const;
@@ -136,13 +153,19 @@ class Universe {
   // For tools that pause the run (World::set_between).
   simnet::World& world() { return world_; }
   faults::Nemesis& nemesis() { return nemesis_; }
+  // The connection of this replica to its ledger database. Null: it has none now.
+  store::Database* books_of(const std::string& host);
   // `last` is called after the last event, before the final check stops the hosts.
   void before_the_end(std::function<void()> last) { before_the_end_ = std::move(last); }
 
  private:
+  class Running;
+
   // These are in universe_hosts.cc.
   void add_servers();
   void add_clients();
+  void start_client(simnet::Host& host, std::size_t user);
+  void add_staff();
   void add_phones();
   void add_curious();
   void add_players();
@@ -152,7 +175,7 @@ class Universe {
   void watch_drops(simnet::Host& host);
   std::shared_ptr<void> start_server(simnet::Host& host, env::Env& env, const lottery::Site& site);
   void set_links();
-  simnet::Host::Program client(simnet::Host& host, const User& user);
+  simnet::Host::Program client(simnet::Host& host, std::size_t number);
   simnet::Host::Program phones(simnet::Host& host, std::size_t number);
   std::vector<traffic::Target> edges_for(const simnet::Host& host) const;
   std::vector<std::string> draw_names() const;
@@ -162,7 +185,7 @@ class Universe {
   std::size_t replicas_behind() const;
   std::int64_t most_clocks_us() const;  // see MostClocks
   Cost cost();
-  std::string unfinished() const;
+  bool awaits(const Draw& draw) const;
   bool unsafe() const;
   bool faultless() const;
   bool judges(const Property& property) const;
@@ -172,7 +195,10 @@ class Universe {
   Report report(bool interrupted);
 
   const Scenario scenario_;
-  const Workload workload_;
+  Workload workload_;
+  lottery::StaffScript script_{workload_.steps};
+  std::weak_ptr<lottery::ScriptedStaff> staff_;
+  std::map<std::string, std::weak_ptr<lottery::Client>> clients_;  // by user
   const lottery::Deployment deployment_;
   lottery::Deployment without_provider_;  // see Scenario::provider_from_s
   lottery::Deployment with_copies_ = deployment_;  // see kFolderMoved
@@ -191,6 +217,8 @@ class Universe {
   std::map<std::string_view, std::uint64_t> emitted_;
   std::map<std::string, std::uint64_t> served_;
   std::map<std::int64_t, std::uint64_t> disk_losses_;  // by replica
+  // By host: the incarnation that has opened them.
+  std::map<std::string, std::pair<std::uint32_t, store::Database*>> books_;
   std::int64_t audited_ = 0;  // notifications in the auditor's journal
   CommandCounts commands_;
   std::function<void(std::string_view)> on_probe_;
@@ -203,6 +231,8 @@ class Universe {
   // Such a ledger must refuse to begin, so nothing ever comes to rest.
   const bool has_old_records_ = scenario_.drill() == lottery::DrillKind::old_records;
   bool awaits_old_records_ = has_old_records_;
+  bool has_started_ = false;
+  bool is_stepped_ = false;
   bool settled_ = false;
   bool keeps_draw_records_ = false;
   std::vector<DrawRecord> draw_records_;

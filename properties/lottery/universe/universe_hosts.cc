@@ -1,4 +1,5 @@
 // The machines of a universe, what runs on them, and the links between them.
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -16,6 +17,7 @@
 #include "system/lottery/simulated/player/tester.h"
 #include "system/lottery/simulated/staff/drill.h"
 #include "system/lottery/simulated/staff/provider_contract.h"
+#include "system/lottery/simulated/staff/scripted_staff.h"
 
 namespace properties {
 namespace {
@@ -30,6 +32,14 @@ simnet::LinkOptions link(std::int64_t base_us, std::int64_t jitter_us, std::int6
 
 // What runs on the machine of a user who wants nothing.
 struct Nobody {};
+
+std::vector<env::Endpoint> desks_of(const std::vector<lottery::Site>& sites) {
+  std::vector<env::Endpoint> desks = lottery::http_endpoints(sites, lottery::Role::app);
+  for (env::Endpoint& desk : desks) {
+    desk.port = lottery::kDeskPort;
+  }
+  return desks;
+}
 
 }  // namespace
 
@@ -131,34 +141,89 @@ simnet::Host::Program Universe::phones(simnet::Host& host, std::size_t number) {
   };
 }
 
-simnet::Host::Program Universe::client(simnet::Host& host, const User& user) {
+// `number`: the user's index in the workload.
+simnet::Host::Program Universe::client(simnet::Host& host, std::size_t number) {
+  const User& user = workload_.users[number];
   lottery::ClientOptions options;
   options.user = user.name;
   options.edges = edges_for(host);
   options.draws = draw_names();
   options.sku = scenario_.game.kind == lottery::kSpecial ? kSku : std::string(lottery::kLucky);
   options.arrives_after = std::chrono::milliseconds(user.arrives_ms);
-  options.intents = user.intents;
   options.collects = user.collects;
+  options.awaits_more = scenario_.is_scripted && !user.collects;
   options.meets_provider = scenario_.size.payments;
   options.sets_limits = scenario_.has_limits;
   env::Env& env = make_env(host);
-  return [this, &env, options](simnet::Host&) -> std::shared_ptr<void> {
+  return [this, &env, options, number](simnet::Host&) -> std::shared_ptr<void> {
     lottery::ClientOptions own = options;
+    own.intents = workload_.users[number].intents;
     if (watcher_ != nullptr) {
       own.on_answer = [this](const std::string& target, const rpc::HttpResponse* answer,
                              env::Duration took) { watcher_->on_answer(target, answer, took); };
     }
-    return lottery::Client::start(env, std::move(own));
+    auto client = lottery::Client::start(env, std::move(own));
+    clients_[options.user] = client;
+    return client;
   };
+}
+
+// In a scripted run, a browser starts when its user arrives. So it makes no difference whether the
+// user was known from the start.
+void Universe::start_client(simnet::Host& host, std::size_t user) {
+  host.set_program(client(host, user));
+  if (scenario_.is_scripted) {
+    world_.at(simnet::Time(std::chrono::milliseconds(workload_.users[user].arrives_ms)),
+              [&host] { host.boot(); });
+  } else {
+    host.boot();
+  }
+}
+
+void Universe::add_user(User user) {
+  simnet::Host& host = *world_.find(user.name);
+  workload_.users.push_back(std::move(user));
+  start_client(host, workload_.users.size() - 1);
+}
+
+void Universe::add_intent(const std::string& user, lottery::Intent intent) {
+  std::ranges::find(workload_.users, user, &User::name)->intents.push_back(intent);
+  done_.erase(user);
+  if (const auto client = clients_[user].lock()) {
+    client->add(std::move(intent));
+  }
+}
+
+void Universe::add_step(lottery::StaffStep step) {
+  workload_.steps.push_back(step);
+  script_.steps.push_back(std::move(step));
+  if (const auto staff = staff_.lock()) {
+    staff->wake();
+  }
+}
+
+void Universe::add_staff() {
+  if (scenario_.is_scripted) {
+    simnet::Host& host = world_.add_host({kStaffHost, deployment_.sites.front().region});
+    host.set_program([this, &env = make_env(host)](simnet::Host&) {
+      const lottery::ScriptedStaffOptions options{
+          .ledger = lottery::ledger_members(deployment_.sites),
+          .desks = desks_of(deployment_.sites),
+          .draws = draw_names()};
+      auto staff = std::make_shared<lottery::ScriptedStaff>(env, options, script_);
+      staff_ = staff;
+      return staff;
+    });
+    host.boot();
+  }
 }
 
 // A user who is not in the workload still has a machine, on which nothing runs. So the numbers and
 // addresses of all hosts stay the same, and faults may strike the machine.
 void Universe::add_clients() {
-  std::map<std::string, const User*> users;
+  std::map<std::string, std::size_t> users;
   for (const User& user : workload_.users) {
-    users.emplace(user.name, &user);
+    users.emplace(user.name, users.size());
   }
   const std::vector<std::string> homes = scenario_.homes();
   std::size_t next = 0;
@@ -166,11 +231,13 @@ void Universe::add_clients() {
     simnet::Host& host = world_.add_host({name, homes[next++ % homes.size()]});
     const auto user = users.find(name);
     if (user != users.end()) {
-      host.set_program(client(host, *user->second));
-    } else {
-      host.set_program([](simnet::Host&) { return std::make_shared<Nobody>(); });
+      start_client(host, user->second);
+      continue;
     }
-    host.boot();
+    host.set_program([](simnet::Host&) { return std::make_shared<Nobody>(); });
+    if (!scenario_.is_scripted) {
+      host.boot();
+    }
   }
 }
 
@@ -249,14 +316,11 @@ void Universe::add_drill() {
       .kind = scenario_.scene->drill,
       .begins_after = std::chrono::seconds(scenario_.scene->drill_at_s),
       .ledger = lottery::ledger_members(deployment_.sites),
-      .desks = lottery::http_endpoints(deployment_.sites, lottery::Role::app),
+      .desks = desks_of(deployment_.sites),
       .bank = lottery::http_endpoints(deployment_.sites, lottery::Role::bank).front(),
       .payments = deployment_.payments,
       .customer = scenario_.clients().front(),
       .on_old_records = [this] { world_.at(world_.now(), [this] { start_ledgers(); }); }};
-  for (env::Endpoint& desk : options.desks) {
-    desk.port = lottery::kDeskPort;
-  }
   simnet::Host& host = world_.add_host({kDrillHost, deployment_.sites.front().region});
   host.set_program([&env = make_env(host), options](simnet::Host&) -> std::shared_ptr<void> {
     if (options.kind == lottery::DrillKind::contract && options.payments) {

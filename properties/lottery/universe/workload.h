@@ -18,6 +18,7 @@
 #include "faults/input.h"
 #include "properties/lottery/universe/scenario.h"
 #include "system/lottery/simulated/client/intent.h"
+#include "system/lottery/simulated/staff/staff_step.h"
 
 namespace properties {
 
@@ -31,6 +32,7 @@ struct User {
 
 struct Workload {
   std::vector<User> users;  // each at most once; other users do nothing
+  std::vector<lottery::StaffStep> steps = {};  // of the staff of a scripted scenario
   bool operator==(const Workload&) const = default;
 
   std::size_t intents() const;

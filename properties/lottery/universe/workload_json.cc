@@ -1,8 +1,11 @@
+#include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "faults/fault.h"
 #include "properties/lottery/universe/workload.h"
+#include "system/input/format.h"
 #include "system/lottery/protocol/messages.h"
 
 namespace properties {
@@ -18,19 +21,20 @@ constexpr std::int64_t kTicketsMax = lottery::kMaxTicketsPerPurchase;
 constexpr std::int64_t kPressLimit_ms = 60'000;
 constexpr std::int64_t kPatienceLimit = 1000;
 
-constexpr std::pair<Act, const char*> kActs[] = {
-    {Act::pay, "pay"}, {Act::cancel, "cancel"}, {Act::walk_away, "walk_away"}};
+constexpr std::int64_t kAmountMax = 1'000'000'000'000;
 
-Act read_act(Fields& fields) {
-  const std::string text = fields.text_or("act", "pay");
-  std::string known;
-  for (const auto& [act, name] : kActs) {
-    if (text == name) {
-      return act;
-    }
-    known += (known.empty() ? "" : ", ") + std::string(name);
+// In the order of their enumerations.
+constexpr std::string_view kActs[] = {"pay", "cancel", "walk_away"};
+constexpr std::string_view kCheckouts[] = {"any", "token", "page"};
+
+template <class Enum>
+Enum word_in(const Fields& fields, const char* name, const std::string& text,
+             std::span<const std::string_view> words) {
+  const auto found = std::ranges::find(words, text);
+  if (found == words.end()) {
+    fields.fail(name, fmt::format("one of {}", fmt::join(words, ", ")));
   }
-  fields.fail("act", "one of " + known);
+  return static_cast<Enum>(found - words.begin());
 }
 
 std::optional<std::int64_t> read_press(Fields& fields, const char* name) {
@@ -53,13 +57,15 @@ bool read_second_press(Fields& fields, const char* name,
 Try read_try(Fields fields) {
   Try result;
   result.think_ms = fields.integer_or("think_ms", 0, 0, faults::kDay_ms);
-  result.act = read_act(fields);
+  result.act = word_in<Act>(fields, "act", fields.text_or("act", "pay"), kActs);
   if (result.act == Act::pay) {
     result.from_balance = fields.boolean_or("from_balance", false);
     result.declined = fields.boolean_or("declined", false);
     result.gives_up_after = fields.integer_or("gives_up_after", 0, 0, kPatienceLimit);
     result.press_again_ms = read_press(fields, "press_again_ms");
     result.other_tab = read_second_press(fields, "other_tab", result.press_again_ms);
+    result.checkout = word_in<lottery::Checkout>(fields, "checkout",
+                                                 fields.text_or("checkout", "any"), kCheckouts);
   }
   fields.finish();
   return result;
@@ -92,6 +98,10 @@ lottery::Intent read_intent(Fields fields, const std::string& where, std::int64_
     fields.fail("intent", "more than the " + std::to_string(after) + " before it");
   }
   intent.think_ms = fields.integer_or("think_ms", 0, 0, faults::kDay_ms);
+  intent.at_ms = fields.integer_or("at_ms", 0, 0, faults::kDay_ms);
+  if (fields.has("withdraws")) {
+    intent.withdraws = fields.integer("withdraws", -kAmountMax, kAmountMax);
+  }
   intent.tickets = fields.integer_or("tickets", 1, 1, kTicketsMax);
   intent.draw = fields.integer_or("draw", 1, 1, draws);
   intent.choice = fields.text_or("choice", "");
@@ -126,6 +136,34 @@ User read_user(Fields fields, const std::string& where, const std::set<std::stri
   return user;
 }
 
+lottery::StaffStep read_step(Fields fields, const std::set<std::string>& users) {
+  lottery::StaffStep step;
+  step.at_ms = fields.integer("at_ms", 0, faults::kDay_ms);
+  step.deed =
+      word_in<lottery::StaffDeed>(fields, "do", fields.text("do"), lottery::kStaffDeedNames);
+  if (step.has_user()) {
+    step.user = fields.text("user");
+    if (!users.contains(step.user)) {
+      fields.fail("user", "the name of a user of the scenario");
+    }
+  }
+  if (step.has_amount()) {
+    step.amount = fields.integer("amount", -kAmountMax, kAmountMax);
+  }
+  fields.finish();
+  return step;
+}
+
+Json to_json(const lottery::StaffStep& step) {
+  Json json = {{"at_ms", step.at_ms},
+               {"do", lottery::kStaffDeedNames.at(static_cast<std::size_t>(step.deed))}};
+  put_unless(json, "user", step.user, "");
+  if (step.has_amount()) {
+    json["amount"] = step.amount;
+  }
+  return json;
+}
+
 void put(Json& json, const char* name, const std::optional<std::int64_t>& value) {
   if (value) {
     json[name] = *value;
@@ -136,19 +174,24 @@ Json to_json(const Try& each) {
   Json json = Json::object();
   put_unless(json, "think_ms", each.think_ms, 0);
   if (each.act != Act::pay) {
-    json["act"] = kActs[static_cast<std::size_t>(each.act)].second;
+    json["act"] = kActs[static_cast<std::size_t>(each.act)];
   }
   put_unless(json, "from_balance", each.from_balance, false);
   put_unless(json, "declined", each.declined, false);
   put_unless(json, "gives_up_after", each.gives_up_after, 0);
   put(json, "press_again_ms", each.press_again_ms);
   put_unless(json, "other_tab", each.other_tab, false);
+  if (each.checkout != lottery::Checkout::any) {
+    json["checkout"] = kCheckouts[static_cast<std::size_t>(each.checkout)];
+  }
   return json;
 }
 
 Json to_json(const lottery::Intent& intent) {
   Json json = {{"intent", intent.number}};
   put_unless(json, "think_ms", intent.think_ms, 0);
+  put_unless(json, "at_ms", intent.at_ms, 0);
+  put(json, "withdraws", intent.withdraws);
   put_unless(json, "tickets", intent.tickets, 1);
   put_unless(json, "draw", intent.draw, 1);
   put_unless(json, "choice", intent.choice, "");
@@ -188,6 +231,9 @@ Json to_json(const Workload& workload) {
   for (const User& user : workload.users) {
     json["users"].push_back(to_json(user));
   }
+  for (const lottery::StaffStep& step : workload.steps) {
+    json["steps"].push_back(to_json(step));
+  }
   return json;
 }
 
@@ -195,10 +241,19 @@ Workload workload_from_json(const Json& json, const std::string& where, const Sc
   Fields fields(json, where);
   fields.integer("version", kWorkloadVersion, kWorkloadVersion);
   const Json& list = fields.array("users");
+  const Json steps = fields.has("steps") ? fields.array("steps") : Json::array();
+  if (!steps.empty() && !scenario.is_scripted) {
+    fields.fail("steps", "none, because the scenario is not scripted");
+  }
+  check_length(fields, "steps", steps, 0, static_cast<std::size_t>(kIntentsPerUserMax));
   fields.finish();
   const std::set<std::string> known = names_of(scenario);
   std::set<std::string> named;
   Workload workload;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    workload.steps.push_back(
+        read_step(Fields(steps[i], where + ": steps[" + std::to_string(i) + "]"), known));
+  }
   std::size_t intents = 0;
   for (std::size_t i = 0; i < list.size(); ++i) {
     const std::string place = where + ": users[" + std::to_string(i) + "]";

@@ -141,6 +141,9 @@ LedgerOptions ledger_options(const Deployment& deployment, const Site& site) {
 
 OperatorOptions operator_options(const Deployment& deployment) {
   OperatorOptions options{ledger_members(deployment.sites), {}};
+  if (deployment.has_scripted_staff) {
+    return options;
+  }
   for (const OpenDraw& draw : deployment.ledger.initial_draws) {
     options.draws.push_back(draw.draw);
   }

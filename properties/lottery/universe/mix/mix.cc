@@ -5,15 +5,9 @@
 #include "properties/lottery/game_json.h"
 #include "properties/lottery/universe/mix/mixer.h"
 #include "system/lottery/protocol/calendar.h"
+#include "system/lottery/protocol/messages.h"
 
 namespace properties {
-namespace {
-
-lottery::Game likely_prizes() {
-  return {std::string(lottery::kPick), 2, 4, {{"hits", 2, 0, 600'000}, {"hits", 1, 0, 300'000}}};
-}
-
-}  // namespace
 
 void Mixer::mix_servers() {
   raise(s_.size.voters, "cluster", 92, 3, 3);
@@ -97,10 +91,16 @@ void Mixer::mix_game() {
       s_.game.tiers.push_back({"first", 1, 700, 0});
     }
   } else if (kind == 1) {
-    s_.game = likely_prizes();
+    s_.game = game_of(SmallGame::pick);
   } else {
     s_.game = usual_game();
   }
+  // The provider charges no less than 50, and the greatest price overflows 32 bits.
+  if (chance("boundary price", 12)) {
+    s_.price = one_of("boundary price", std::array<std::int64_t, 5>{1, 1, 20, 47, 999'999'990});
+  }
+  raise(s_.tickets_max, "large orders", 4, lottery::kMaxTicketsPerPurchase,
+        lottery::kMaxTicketsPerPurchase);
   if (s_.players == 0 && chance("free tickets", 5)) {
     s_.price = 0;
   }
@@ -120,7 +120,7 @@ void Mixer::mix_turnover() {
   s_.collect_percent = 100;
   s_.duration_s += 15;
   if (s_.players == 0) {
-    s_.game = likely_prizes();
+    s_.game = game_of(SmallGame::pick);
     s_.favourites = 0;
   }
 }

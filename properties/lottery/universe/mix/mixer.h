@@ -18,6 +18,7 @@ class Mixer {
   Scenario mixed() && {
     s_.is_mixed = false;
     s_.scene.reset();  // it was written for other times and draws
+    s_.is_scripted = false;
     mix_servers();
     mix_people();
     mix_money();

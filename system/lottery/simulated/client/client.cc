@@ -47,7 +47,7 @@ void Client::keep(const std::string& key) {
                                options_.user + "/" + std::to_string(progress_.intent), key,
                                progress_.count, progress_.seen_version};
     env_.emit(announced);
-  } else if (progress_.stage == "withdraw") {
+  } else if (progress_.stage == "withdraw" || progress_.stage == "pay_out") {
     const WithdrawalAsked asked{options_.user, key, progress_.amount};
     env_.emit(asked);
   }
@@ -71,19 +71,40 @@ std::shared_ptr<Client> Client::start(env::Env& env, ClientOptions options) {
 env::awaitable<void> Client::live() {
   ClientStarted started{options_.user};
   env_.emit(started);
-  try {
-    while (progress_.stage != "done") {
-      co_await step();
+  for (;;) {
+    try {
+      while (has_work()) {
+        co_await step();
+      }
+    } catch (const store::Error& error) {
+      env_.fail_stop(error.what());
+      co_return;
     }
-  } catch (const store::Error& error) {
-    env_.fail_stop(error.what());
-    co_return;
+    while (aside_ > 0 && !has_work()) {
+      co_await changed_.wait();
+    }
+    if (!has_work()) {
+      UserDone done{options_.user};
+      env_.emit(done);
+    }
+    if (!options_.awaits_more) {
+      co_return;
+    }
+    while (!has_work()) {
+      co_await changed_.wait();
+    }
   }
-  while (aside_ > 0) {
-    co_await changed_.wait();
-  }
-  UserDone done{options_.user};
-  env_.emit(done);
+}
+
+bool Client::has_work() const {
+  const bool has_finished_all =
+      progress_.stage == "rest" && progress_.begun == std::ssize(intents_);
+  return progress_.stage != "done" && !(options_.awaits_more && has_finished_all);
+}
+
+void Client::add(Intent intent) {
+  intents_.push_back(std::move(intent));
+  changed_.notify_all();
 }
 
 env::awaitable<void> Client::step() {
@@ -96,20 +117,24 @@ env::awaitable<void> Client::step() {
 }
 
 env::awaitable<void> Client::begin_intent() {
-  if (progress_.begun >= static_cast<std::int64_t>(options_.intents.size())) {
+  if (progress_.begun >= static_cast<std::int64_t>(intents_.size())) {
     progress_.stage = options_.collects && progress_.tickets_of > 0 ? "collect" : "done";
     save();
     co_return;
   }
-  const Intent& next = options_.intents[static_cast<std::size_t>(progress_.begun)];
+  const Intent& next = intents_[static_cast<std::size_t>(progress_.begun)];
   progress_.intent = next.number;
-  if (progress_.begun == 0) {
-    const env::Instant arrival = env::Instant(options_.arrives_after);
-    if (arrival > env_.now()) {
-      co_await env::sleep_for(env_, arrival - env_.now());
-    }
+  const env::Instant earliest(
+      std::max<env::Duration>(progress_.begun == 0 ? options_.arrives_after : env::Duration(),
+                              std::chrono::milliseconds(next.at_ms)));
+  if (earliest > env_.now()) {
+    co_await env::sleep_for(env_, earliest - env_.now());
   }
   co_await env::sleep_for(env_, std::chrono::milliseconds(next.think_ms));
+  if (next.withdraws) {
+    begin_payout(next);
+    co_return;
+  }
   co_await visit_shop(next.draw);
   const DrawView& seen = shop_.draw;
   Progress fresh;
@@ -135,7 +160,7 @@ const std::string& Client::draw_id(std::int64_t draw) const {
 }
 
 const Intent& Client::intent() const {
-  return options_.intents.at(static_cast<std::size_t>(progress_.begun - 1));
+  return intents_.at(static_cast<std::size_t>(progress_.begun - 1));
 }
 
 const Try& Client::current_try() const {

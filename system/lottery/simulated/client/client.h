@@ -7,6 +7,7 @@
 // repeats the same operation and never starts a new one.
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -39,11 +40,12 @@ struct ClientOptions {
       on_answer = {};
   bool meets_provider = false;  // he may be sent to the page of a payment provider
   bool sets_limits = false;     // now and then he sets a limit or takes a break
+  bool awaits_more = false;     // after the last intent, the user waits for Client::add()
 };
 
 // The content of local storage, stored as one row.
 struct Progress {
-  // rest, hold, choose, spend, pay, cancel, find_out, collect, withdraw, done
+  // rest, hold, choose, spend, pay, cancel, find_out, collect, withdraw, pay_out, done
   std::string stage = "rest";
   std::int64_t begun = 0;   // number of intents begun
   std::int64_t tried = 0;   // number of tries begun, of the current intent
@@ -78,6 +80,9 @@ class Client {
   Client(const Client&) = delete;
   Client& operator=(const Client&) = delete;
 
+  // It follows the other intents. REQUIRES: ClientOptions::awaits_more.
+  void add(Intent intent);
+
  private:
   // Passes an event to the page and does what it says. Returns what the page wants done for the
   // order that the event is about; empty: nothing.
@@ -96,6 +101,7 @@ class Client {
   // The key that was kept, or a new one.
   std::string key_for(std::string_view operation);
   env::awaitable<void> live();
+  bool has_work() const;
   env::awaitable<void> step();
   env::awaitable<void> begin_intent();
   env::awaitable<void> hold();
@@ -107,6 +113,7 @@ class Client {
   env::awaitable<void> find_out();
   // What follows the last intent: the user waits for the prizes, and has them paid out.
   env::awaitable<void> collect();
+  void begin_payout(const Intent& next);
   env::awaitable<void> withdraw();
   const std::string& draw_id(std::int64_t draw) const;
   struct Shop {
@@ -141,7 +148,7 @@ class Client {
   env::awaitable<rpc::HttpResponse> insist(PageWish wish, rpc::HttpRequest request);
   env::awaitable<void> wait_for_outcome(std::string operation);
   // At a payment provider (client_provider.cc).
-  std::string choose_card(bool is_declined);
+  std::string choose_card(const Try& next);
   env::awaitable<void> ask_where_to_pay();
   env::awaitable<void> visit_provider(std::string url, bool is_declined);
   // In the waiting room. Sets left_line_ when the user has had enough.
@@ -175,6 +182,7 @@ class Client {
 
   env::Env& env_;
   const ClientOptions options_;
+  std::deque<Intent> intents_{options_.intents.begin(), options_.intents.end()};  // and later ones
   const std::int64_t page_;   // in PageScript::shared()
   store::SavedText storage_;  // progress_
   traffic::HttpCaller edges_;
@@ -197,7 +205,7 @@ class Client {
   std::size_t aside_ = 0;                // tasks that he does not wait for
   env::Instant wakes_{};                 // when the page wants to hear of the time
   std::optional<std::int64_t> balance_;  // as the page shows it
-  env::Condition changed_;               // one of the four above has changed
+  env::Condition changed_;               // one of the four above has changed, or intents_
 };
 
 }  // namespace lottery

@@ -30,7 +30,7 @@ std::int64_t current_version(const std::string& body) {
 std::string Client::cart_target() const { return "/v1/sessions/cart-" + options_.user; }
 
 void Client::fill_cart() {
-  const Intent& next = options_.intents[static_cast<std::size_t>(progress_.begun)];
+  const Intent& next = intents_[static_cast<std::size_t>(progress_.begun)];
   cart_ = {next.number, progress_.cart_version + 1,
            std::to_string(next.number) + ": " + std::to_string(next.tickets) + " tickets"};
 }

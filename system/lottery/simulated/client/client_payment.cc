@@ -35,7 +35,7 @@ env::awaitable<void> Client::choose() {
     progress_.stage = "cancel";
   } else {
     progress_.stage = next.from_balance ? "spend" : "pay";
-    progress_.card = choose_card(next.declined);
+    progress_.card = choose_card(next);
   }
   save();
 }

@@ -41,6 +41,16 @@ env::awaitable<void> Client::collect() {
   save();
 }
 
+void Client::begin_payout(const Intent& next) {
+  progress_.stage = "pay_out";
+  ++progress_.begun;
+  progress_.keys_made = 0;
+  progress_.key.clear();
+  progress_.amount = next.withdraws.value_or(0);
+  progress_.card = next.tries.front().declined ? "acct_declined" : "acct_" + options_.user;
+  save();
+}
+
 env::awaitable<void> Client::withdraw() {
   WithdrawalRequest body{progress_.amount, progress_.card};
   rpc::HttpRequest request = make_request("POST", "/v1/payouts", rpc::encode(body));
@@ -50,7 +60,7 @@ env::awaitable<void> Client::withdraw() {
   const env::Instant asked = env_.now();
   co_await insist(std::move(wish), std::move(request));
   probe::hit_if<"client.payout_was_open_for_minutes">(env_.now() - asked > kLongOpen);
-  progress_.stage = "done";
+  progress_.stage = progress_.stage == "pay_out" ? "rest" : "done";
   save();
 }
 

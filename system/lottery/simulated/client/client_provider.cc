@@ -10,12 +10,14 @@
 
 namespace lottery {
 
-std::string Client::choose_card(bool is_declined) {
-  const std::uint64_t way = options_.meets_provider ? draw("client.card") % 10 : 9;
-  return way < 4       ? std::string(kAtProvider)
-         : is_declined ? "tok_declined"
-         : way == 4    ? "pm_card_authenticationRequired"
-                       : "tok_visa";
+std::string Client::choose_card(const Try& next) {
+  const std::uint64_t way = !options_.meets_provider || next.checkout == Checkout::token ? 9
+                            : next.checkout == Checkout::page                            ? 0
+                                                              : draw("client.card") % 10;
+  return way < 4         ? std::string(kAtProvider)
+         : next.declined ? "tok_declined"
+         : way == 4      ? "pm_card_authenticationRequired"
+                         : "tok_visa";
 }
 
 env::awaitable<void> Client::ask_where_to_pay() {

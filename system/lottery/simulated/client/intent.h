@@ -15,6 +15,13 @@ enum class Act : std::uint8_t {
   walk_away,  // lets the hold run out
 };
 
+// Where a user pays if the lottery has a payment provider.
+enum class Checkout : std::uint8_t {
+  any,    // the seed decides
+  token,  // the browser sends a token of the card
+  page,   // on the provider's page
+};
+
 // What the user does with the tickets that he holds. The next try follows when the bank declines
 // the card.
 struct Try {
@@ -26,6 +33,7 @@ struct Try {
   std::optional<std::int64_t> press_again_ms = {};  // he presses again after this time
   bool other_tab = false;     // the second press is in another tab, which has a key of its own
   bool from_balance = false;  // he tries his balance first, and the card if it is too small
+  Checkout checkout = Checkout::any;
   bool operator==(const Try&) const = default;
 };
 
@@ -40,6 +48,10 @@ struct Intent {
   bool other_cart = false;  // the second press of the hold asks for something else under its key
   std::vector<Try> tries = {Try{}};                  // not empty
   std::optional<std::int64_t> cancel_again_ms = {};  // as in Try, for a cancel
+  std::int64_t at_ms = 0;                            // it does not begin earlier
+  // The user buys nothing, but asks for a payout of this amount. `press_again_ms` then applies to
+  // that request, and `declined` of the first try to the user's bank account.
+  std::optional<std::int64_t> withdraws = {};
   bool operator==(const Intent&) const = default;
 };
 

@@ -51,7 +51,9 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
         staff->warden_.emplace(env, all.ledger, all.apps, all.watched, all.payments, all.banks)
             .work());
   }
-  staff->maintenance_.start();
+  if (!staff->options_.draws.empty()) {
+    staff->maintenance_.start();
+  }
   return staff;
 }
 
