@@ -31,6 +31,18 @@ Game usual_game() {
           {{"place", 1, 0, 500'000}, {"place", 2, 0, 300'000}, {"place", 5, 0, 200'000}}};
 }
 
+Game game_of(SmallGame game) {
+  switch (game) {
+    case SmallGame::numbered:
+      return {"numbered", 0, 0, {{"last", 1, 300, 0}, {"exact", 0, 9000, 0}}};
+    case SmallGame::pick:
+      return {"pick", 2, 4, {{"hits", 2, 0, 600'000}, {"hits", 1, 0, 300'000}}};
+    case SmallGame::special:
+      break;
+  }
+  return usual_game();
+}
+
 Game game_from_json(const Json& json, const std::string& where, std::int64_t capacity) {
   Fields fields(json, where);
   Game game;

@@ -1,6 +1,7 @@
 // The game of a scenario as people write it. docs/lottery/scenario-files.md documents the fields.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "faults/input.h"
@@ -10,6 +11,10 @@ namespace properties {
 
 // The game of scenarios that name none: eight winners among the tickets sold.
 lottery::Game usual_game();
+
+// Games in which a handful of tickets wins something.
+enum class SmallGame : std::uint8_t { special, numbered, pick };
+lottery::Game game_of(SmallGame game);
 
 // `where` names the object in messages, `capacity` is that of the draw. Errors: faults::InputError,
 // also for a game that the ledger would refuse.

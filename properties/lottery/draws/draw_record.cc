@@ -25,19 +25,6 @@ std::string text_of(const std::vector<std::int64_t>& numbers) {
   return numbers.empty() ? "none" : joined(numbers, ", ");
 }
 
-// Half of what each purchase cost, rounded down, and what earlier draws left.
-std::int64_t pool_of(const DrawRecord& record) {
-  std::map<std::string_view, std::int64_t> paid;
-  for (const lottery::TicketRow& ticket : record.tickets) {
-    paid[ticket.purchase] += ticket.price;
-  }
-  std::int64_t pool = record.jackpot;
-  for (const auto& [purchase, price] : paid) {
-    pool += price / 2;
-  }
-  return pool;
-}
-
 // Returns the numbers as the rules have them; none if the draw has not come so far.
 std::vector<std::int64_t> check_numbers(const DrawRecord& record, DrawCheck& result) {
   std::vector<Ticket> tickets;
@@ -120,6 +107,18 @@ std::vector<lottery::TierResult> tiers_of(store::Database& books, const std::str
 }
 
 }  // namespace
+
+std::int64_t pool_of(const DrawRecord& record) {
+  std::map<std::string_view, std::int64_t> paid;
+  for (const lottery::TicketRow& ticket : record.tickets) {
+    paid[ticket.purchase] += ticket.price;
+  }
+  std::int64_t pool = record.jackpot;
+  for (const auto& [purchase, price] : paid) {
+    pool += price / 2;
+  }
+  return pool;
+}
 
 DrawCheck check(const DrawRecord& record) {
   DrawCheck result;

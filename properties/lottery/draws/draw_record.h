@@ -34,6 +34,9 @@ BOOST_DESCRIBE_STRUCT(DrawRecord, (),
                       (draw, state, game, commitment, beacon, tickets, root, seed, beacon_value,
                        numbers, jackpot, tiers))
 
+// Half of what each purchase cost, rounded down, and what earlier draws left.
+std::int64_t pool_of(const DrawRecord& record);
+
 // One prize, as the rules have it.
 struct Prize {
   lottery::Win win;

@@ -23,6 +23,7 @@ class PrizesPaid final : public Property {
   void check_counts(simnet::Time at, store::Database& books, const DrawRecord& record,
                     std::int64_t wins);
   void check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record);
+  void check_terms(simnet::Time at, const DrawRecord& record);
 };
 
 namespace {
@@ -99,6 +100,22 @@ void PrizesPaid::check_accounts(simnet::Time at, store::Database& books, const D
   }
 }
 
+// The published amounts against the published terms. This does not use the reference's arithmetic,
+// which could share a design error. Only rounding may keep a part of a share from its winners.
+void PrizesPaid::check_terms(simnet::Time at, const DrawRecord& record) {
+  const std::int64_t pool = pool_of(record);
+  for (std::size_t i = 0; i < std::min(record.tiers.size(), record.game.tiers.size()); ++i) {
+    const auto& [winners, amount] = record.tiers[i];
+    const lottery::Tier& terms = record.game.tiers[i];
+    const auto due =
+        static_cast<std::int64_t>(static_cast<__int128>(pool) * terms.share_ppm / 1'000'000) +
+        winners * terms.amount;
+    expect(winners == 0 || (winners * amount <= due && winners * (amount + 1) > due), at,
+           "the {} winners in tier {} of {} get {} each, but the terms give them {} together",
+           winners, i + 1, record.draw, lottery::money(amount), lottery::money(due));
+  }
+}
+
 void PrizesPaid::at_end(const FinalState& final, const Reference&) {
   store::Database& books = *final.furthest().books;
   for (const DrawRecord& record : read_draw_records(books)) {
@@ -106,6 +123,7 @@ void PrizesPaid::at_end(const FinalState& final, const Reference&) {
     check_draw(final.at, books, record);
     if (record.state == "SETTLED") {
       check_accounts(final.at, books, record);
+      check_terms(final.at, record);
     }
   }
 }

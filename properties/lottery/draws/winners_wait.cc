@@ -19,14 +19,16 @@ void WinnersWait::at_end(const FinalState& final, const Reference&) {
   store::Database& books = *final.furthest().books;
   store::Query draws = books.query("SELECT id, state FROM draws WHERE game <> ''");
   while (draws.step()) {
-    expect(draws.text(1) == "SETTLED", final.at, [&] {
-      store::Query job =
-          books.query("SELECT id, state, reason FROM jobs WHERE lane = ?1 AND state <> 'DONE'",
-                      "draw:" + draws.text(0));
-      const std::string waits =
-          job.step() ? ": job " + job.text(0) + " is " + job.text(1) + " " + job.text(2) : "";
-      return "draw " + draws.text(0) + " is still " + draws.text(1) + waits;
-    });
+    expect(
+        draws.text(1) == "SETTLED" || final.draws_not_awaited.contains(draws.text(0)), final.at,
+        [&] {
+          store::Query job =
+              books.query("SELECT id, state, reason FROM jobs WHERE lane = ?1 AND state <> 'DONE'",
+                          "draw:" + draws.text(0));
+          const std::string waits =
+              job.step() ? ": job " + job.text(0) + " is " + job.text(1) + " " + job.text(2) : "";
+          return "draw " + draws.text(0) + " is still " + draws.text(1) + waits;
+        });
   }
 }
 

@@ -125,6 +125,10 @@ constexpr PropertyRow kRows[]{
      make_property<class AuditJournal>},
     {"S31", "no-double-payout", "More was paid out than a user asked for",
      "the bank never pays out more than a user asked for", make_property<class PayoutOnce>},
+    {"S86", "money-owed", "A user's balance is not what the lottery owes them",
+     "each balance follows from the bank's journal, the requests, and the published prices and "
+     "prizes",
+     make_property<class MoneyOwed>},
     {"S47", "dispute-blocks-payouts", "A dispute did not block the payouts of its buyer",
      "each disputed charge blocks the payouts of its buyer until staff have decided",
      make_property<class DisputesBlock>},
@@ -314,8 +318,8 @@ constexpr PropertyRow kRows[]{
 };
 
 bool PropertyRow::is_about_outcomes() const {
-  constexpr std::string_view kIds[]{"S1",  "S2",  "S3",  "S4",  "S6", "S13", "S29",
-                                    "S31", "S32", "S56", "S83", "L1", "L2",  "L5"};
+  constexpr std::string_view kIds[]{"S1",  "S2",  "S3",  "S4",  "S6", "S13", "S29", "S31",
+                                    "S32", "S56", "S83", "S86", "L1", "L2",  "L5"};
   return std::ranges::count(kIds, id) != 0;
 }
 

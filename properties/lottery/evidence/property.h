@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -71,6 +72,7 @@ struct FinalState {
   // In words, the faults that can have taken from replicas what they had stored.
   std::vector<std::string> excusing_faults = {};
   GarbledReplay garbled = {};
+  std::set<std::string> draws_not_awaited = {};  // a test has ended before their numbers were due
 
   // The replica that has applied the most entries.
   const FinalReplica& furthest() const;

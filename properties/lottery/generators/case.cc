@@ -26,19 +26,6 @@ constexpr std::int64_t kWebsiteDraw_s = 10;  // the calendar needs a divisor of 
 constexpr std::int64_t kSwarmFaultsPerKind = 4;
 constexpr std::int64_t kProviderKeysKept_s = 120;
 
-// Small games, so that a handful of tickets wins something.
-lottery::Game game_of(parts::Game game) {
-  switch (game) {
-    case parts::Game::numbered:
-      return {"numbered", 0, 0, {{"last", 1, 300, 0}, {"exact", 0, 9000, 0}}};
-    case parts::Game::pick:
-      return {"pick", 2, 4, {{"hits", 2, 0, 600'000}, {"hits", 1, 0, 300'000}}};
-    case parts::Game::special:
-      break;
-  }
-  return usual_game();
-}
-
 void add_sale(const parts::Sale& sale, Scenario& s) {
   s.game = game_of(sale.game);
   s.capacity = sale.capacity;

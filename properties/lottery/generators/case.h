@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "faults/plan.h"
+#include "properties/lottery/game_json.h"
 #include "properties/lottery/universe/scenario.h"
 #include "properties/lottery/universe/workload.h"
 
@@ -37,7 +38,7 @@ struct Deployment {
   std::int64_t appends_in_flight_max = 16;
 };
 
-enum class Game : std::uint8_t { special, numbered, pick };
+using Game = SmallGame;
 
 struct Sale {
   Game game = Game::special;

@@ -6,19 +6,17 @@
 #include <sstream>
 
 namespace properties {
-namespace {
 
-int in_proportion(int cases, int max_success) {
+int cases_of(const Search& search) {
   constexpr int kMaxSuccessByDefault = 100;
-  return std::max(1, cases * max_success / kMaxSuccessByDefault);
+  return std::max(
+      1, search.cases * rc::detail::configuration().testParams.maxSuccess / kMaxSuccessByDefault);
 }
-
-}  // namespace
 
 Searched check(const Search& search, const std::function<void()>& property) {
   using namespace rc::detail;
   TestParams params = configuration().testParams;
-  params.maxSuccess = in_proportion(search.cases, params.maxSuccess);
+  params.maxSuccess = cases_of(search);
   params.seed = search.seed.value_or(params.seed);
   const TestResult result =
       checkProperty(toProperty(property), TestMetadata{search.name, search.name}, params);

@@ -23,6 +23,9 @@ struct Searched {
   std::string failure;                 // with the shrunk input; empty: the property held
 };
 
+// How many inputs check() tries.
+int cases_of(const Search& search);
+
 // `property` draws its input and uses RapidCheck's assertions.
 Searched check(const Search& search, const std::function<void()>& property);
 

@@ -60,7 +60,8 @@ rc::Gen<parts::Sale> any_sale(Focus focus) {
         {parts::Game::special, parts::Game::special, parts::Game::numbered, parts::Game::pick});
     const bool has_plenty = *percent(focus == Focus::none ? 20 : 80);
     sale.capacity = *pick::count(1, 12) + (has_plenty ? 60 : 0);
-    sale.price = *percent(10) ? *between(0, 1) : one_of<std::int64_t>({100, 199, 333, 12'345});
+    sale.price = *percent(20) ? one_of<std::int64_t>({0, 1, 20, 47, 999'999'990})
+                              : one_of<std::int64_t>({100, 199, 333, 12'345});
     sale.hold_ttl_s = focus == Focus::refusals ? 8 : one_of<std::int64_t>({8, 1, 2, 4, 8, 20});
     sale.lull_s = leaves_in_doubt ? one_of<std::int64_t>({0, 15, 25, 25, 25, 25})
                                   : one_of<std::int64_t>({0, 2, 6, 15});

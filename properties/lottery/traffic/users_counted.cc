@@ -62,6 +62,8 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[looked->user] = at;
   } else if (const auto* intent = event.as<lottery::UserIntent>()) {
     asked_[intent->user] = at;
+  } else if (const auto* withdrawal = event.as<lottery::WithdrawalAsked>()) {
+    asked_[withdrawal->user] = at;
   } else if (const auto* repeated = event.as<lottery::UserRepeated>()) {
     asked_[repeated->user] = at;
   } else if (const auto* saw = event.as<lottery::ClientSaw>()) {
