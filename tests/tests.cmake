@@ -17,7 +17,7 @@ find_package(GTest REQUIRED)
 include(GoogleTest)
 
 # These get the label `slow_unit`, and tests/check leaves them out. Add a new test if it takes two to five seconds.
-string(JOIN ":" slow_tests Audit.* Backups.* Campaigns.FindingsAreMadeSmall Examination.*
+string(JOIN ":" slow_tests Money.* Audit.* Backups.* Campaigns.FindingsAreMadeSmall Examination.*
   Examples.* ExcusesOfUniverses.* ExitCode.ASafetyViolation* House.* Interrupt.* KnownFindings.* PlantedBugs.The*
   PowerCuts.TruncateWithFull* Released.*Lottery* Shrink.* ShrinkCommand.* Storm.* TraceMutations.*
   WhatIf.* Debugger.GoesFrom* Resumed.Runs* Reductions.* SampledEvents.*
@@ -61,8 +61,9 @@ function(drawproof_tests path)
   endif()
   if(folder STREQUAL env AND DRAWPROOF_UNITY)
     target_precompile_headers(tests_env PRIVATE <gtest/gtest.h> ${drawproof_common_header_list})
-  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|input|bls|script|raft|tidy|guests|toolchain)$")
-    target_precompile_headers(tests_${folder} REUSE_FROM tests_env)  # the others lack Asio's definitions
+  elseif(DRAWPROOF_UNITY AND NOT folder MATCHES "^(probe|input|bls|script|raft|tidy|guests|toolchain|money)$")
+    # The others lack Asio's definitions, or must not wait for tests_env.
+    target_precompile_headers(tests_${folder} REUSE_FROM tests_env)
   endif()
   # The cases that RapidCheck draws are the same in every run; tests/property_seeds draws others.
   drawproof_discover(tests_${folder} "-GeneratedUniverse.*:${slow_tests}:${nightly_tests}:${timed_tests}"
@@ -82,6 +83,13 @@ drawproof_common_headers(generated_universe)
 if(DRAWPROOF_BUGS)
   drawproof_program_with_bugs(bugs property_tests generated_universe)
 endif()
+
+# The step-by-step tests of the lottery. With the planted bugs they are the programs bugs/tests_money-<id>.
+file(GLOB driver_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/driver/*.cc)
+add_library(driver STATIC ${driver_sources})
+drawproof_link(driver PUBLIC generators lottery_cli GTest::gtest_main)
+drawproof_compile_quickly(driver)
+drawproof_common_headers(driver)
 
 drawproof_tests(system/probe DEPS probe)
 drawproof_tests(system/input DEPS input)
@@ -127,6 +135,20 @@ add_test(NAME forget_generated_outcomes COMMAND ${CMAKE_COMMAND} -E rm -f ${outc
 set_tests_properties(forget_generated_outcomes PROPERTIES LABELS unit FIXTURES_SETUP outcomes COST 2000)
 drawproof_discover(tests_properties "GeneratedUniverse.*" LABELS unit FIXTURES_REQUIRED outcomes
   RESOURCE_LOCK outcomes COST 1000 ENVIRONMENT DRAWPROOF_OUTCOMES=${outcomes})
+drawproof_tests(money DEPS lottery_cli driver)
+if(DRAWPROOF_BUGS)
+  drawproof_program_with_bugs(bugs tests_money driver)
+  target_sources(bugs_tests_money PRIVATE $<TARGET_OBJECTS:tests_money>)
+  # For tests/money_bugs, which fills this file with the tests that the property test has printed.
+  set(pasted_tests ${PROJECT_BINARY_DIR}/generated/pasted_tests.cc)
+  if(NOT EXISTS ${pasted_tests})
+    file(TOUCH ${pasted_tests})
+  endif()
+  add_executable(pasted_tests EXCLUDE_FROM_ALL ${pasted_tests})
+  target_link_libraries(pasted_tests PRIVATE driver)
+  drawproof_program_with_bugs(bugs pasted_tests driver)
+  target_sources(bugs_pasted_tests PRIVATE $<TARGET_OBJECTS:pasted_tests>)
+endif()
 drawproof_tests(traces ROOMS prove DEPS lottery_cli witness terminal)
 add_executable(seat EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/traces/exhaustive/examples/seat.cc)
 target_link_libraries(seat PRIVATE drawproof::exhaustive)

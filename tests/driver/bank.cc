@@ -1,0 +1,75 @@
+// The troubles of the bank, as settings of a plan, and its journal.
+#include <algorithm>
+#include <array>
+
+#include "system/bank/troubles.h"
+#include "tests/driver/lottery.h"
+#include "tests/driver/session.h"
+
+namespace driver {
+namespace {
+
+struct Setting {
+  Trouble trouble;
+  std::string_view name;  // begins with the name of the host that has it
+  std::int64_t value = 1'000'000;
+};
+
+constexpr auto kSettings = std::to_array<Setting>({
+    {.trouble = Trouble::late_news, .name = "bank.settlement_lag_ms", .value = 30'000},
+    {.trouble = Trouble::late_news, .name = bank::kListLag, .value = 30'000},
+    {.trouble = Trouble::late_news, .name = bank::kEventLost.setting},
+    {.trouble = Trouble::no_responses, .name = "bank.mute_ppm"},
+    {.trouble = Trouble::no_responses, .name = bank::kMute.setting},
+    {.trouble = Trouble::errors, .name = "bank.fail_after_ppm"},
+    {.trouble = Trouble::errors, .name = bank::kErrorAfter.setting},
+    {.trouble = Trouble::slow, .name = "bank.latency_ms", .value = 7000},
+    {.trouble = Trouble::slow, .name = bank::kSlow.setting},
+    {.trouble = Trouble::forgotten_keys, .name = "bank.forget_ppm"},
+    {.trouble = Trouble::failing_refunds, .name = bank::kRefundFails.setting},
+    {.trouble = Trouble::disputes, .name = bank::kDispute.setting},
+    {.trouble = Trouble::processing, .name = bank::kDebit.setting},
+    {.trouble = Trouble::no_funds, .name = bank::kBalanceLow.setting},
+});
+
+}  // namespace
+
+std::vector<Trouble> Bank::troubles() const {
+  std::vector<Trouble> own;
+  for (const Setting& setting : kSettings) {
+    if (setting.name.starts_with(name) && std::ranges::count(own, setting.trouble) == 0) {
+      own.push_back(setting.trouble);
+    }
+  }
+  return own;
+}
+
+void Bank::misbehave(Trouble trouble, Duration duration) {
+  session_->transcribe(code + ".misbehave", trouble, duration);
+  if (std::ranges::count(troubles(), trouble) == 0) {
+    ADD_FAILURE() << code_of(trouble)
+                  << " needs .provider = " << code_of(!session_->options().provider);
+  }
+  for (const Setting& setting : kSettings) {
+    if (setting.trouble == trouble && setting.name.starts_with(name)) {
+      faults::Fault fault = fault_at(faults::Kind::setting, {name}, duration);
+      fault.name = setting.name;
+      fault.value = setting.value;
+      session_->add_fault(std::move(fault));
+    }
+  }
+}
+
+std::vector<std::int64_t> Bank::charges_of(const Buyer& buyer) const {
+  return session_->records().amounts_of(buyer.name, "charge");
+}
+
+std::vector<std::int64_t> Bank::refunds_of(const Buyer& buyer) const {
+  return session_->records().amounts_of(buyer.name, "refund");
+}
+
+std::vector<std::int64_t> Bank::payouts_of(const Buyer& buyer) const {
+  return session_->records().amounts_of(buyer.name, "payout");
+}
+
+}  // namespace driver

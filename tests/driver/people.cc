@@ -1,0 +1,96 @@
+// The steps of buyers and staff, as intents and steps of a workload.
+#include "tests/driver/lottery.h"
+#include "tests/driver/session.h"
+
+namespace driver {
+namespace {
+
+constexpr std::int64_t kSecondPress_ms = 5;
+
+lottery::Try first_try(Pay pay) {
+  return {.act = pay == Pay::cancel  ? lottery::Act::cancel
+                 : pay == Pay::never ? lottery::Act::walk_away
+                                     : lottery::Act::pay,
+          .declined = pay == Pay::declined_card,
+          .gives_up_after = pay == Pay::impatiently ? 1 : 0,
+          .from_balance = pay == Pay::balance,
+          .checkout = pay == Pay::on_page                       ? lottery::Checkout::page
+                      : pay == Pay::cancel || pay == Pay::never ? lottery::Checkout::any
+                                                                : lottery::Checkout::token};
+}
+
+// Errors: std::out_of_range for a count that a workload cannot have.
+lottery::Intent purchase(const Options& options, std::int64_t tickets, Pay pay) {
+  if (tickets < 1 || tickets > lottery::kMaxTicketsPerPurchase) {
+    throw std::out_of_range(
+        fmt::format("expected 1 to {} tickets, got {}", lottery::kMaxTicketsPerPurchase, tickets));
+  }
+  return {.tickets = tickets,
+          .choice = options.game == Game::numbered ? "777770" : "",
+          .tries = {first_try(pay), first_try(Pay::card), first_try(Pay::card)}};
+}
+
+void take(Session& session, const lottery::StaffStep& step) {
+  session.add_step(step);
+  session.run_until([&] { return !session.is_staff_busy(); }, 1ms, 30s);
+}
+
+}  // namespace
+
+void Buyer::buy(std::int64_t tickets, Pay pay) {
+  session_->transcribe(code + ".buy", tickets, pay);
+  session_->add_intent(name, purchase(session_->options(), tickets, pay));
+  ++orders_;
+}
+
+void Buyer::submit_twice(std::int64_t tickets, Twice how) {
+  session_->transcribe(code + ".submit_twice", tickets, how);
+  lottery::Intent intent =
+      purchase(session_->options(), tickets, how == Twice::from_balance ? Pay::balance : Pay::card);
+  intent.press_again_ms = intent.tries.front().press_again_ms = kSecondPress_ms;
+  intent.tries.front().other_tab = how == Twice::two_tabs;
+  session_->add_intent(name, std::move(intent));
+  ++orders_;
+}
+
+void Buyer::withdraw(std::int64_t amount, Payout how) {
+  session_->transcribe(code + ".withdraw", amount, how);
+  session_->add_intent(
+      name,
+      {.press_again_ms = how == Payout::sent_twice ? std::optional(kSecondPress_ms) : std::nullopt,
+       .tries = {{.declined = how == Payout::wrong_account}},
+       .withdraws = amount});
+}
+
+std::int64_t Buyer::tickets() const { return session_->records().tickets_of(name); }
+
+std::int64_t Buyer::balance() const { return session_->records().balance_of(name); }
+
+void Staff::refund(const Buyer& buyer) {
+  session_->transcribe("lottery.staff().refund", buyer);
+  take(*session_, {.deed = lottery::StaffDeed::refund, .user = buyer.name});
+}
+
+void Staff::correct_balance(const Buyer& buyer, std::int64_t amount) {
+  session_->transcribe("lottery.staff().correct_balance", buyer, amount);
+  take(*session_,
+       {.deed = lottery::StaffDeed::correct_balance, .user = buyer.name, .amount = amount});
+}
+
+void Staff::decide_disputes(const Buyer& buyer, std::int64_t take_back) {
+  session_->transcribe("lottery.staff().decide_disputes", buyer, take_back);
+  take(*session_,
+       {.deed = lottery::StaffDeed::decide_disputes, .user = buyer.name, .amount = take_back});
+}
+
+void Staff::change_price(std::int64_t price) {
+  session_->transcribe("lottery.staff().change_price", price);
+  take(*session_, {.deed = lottery::StaffDeed::change_price, .amount = price});
+}
+
+void Staff::close_sale() {
+  session_->transcribe("lottery.staff().close_sale");
+  take(*session_, {.deed = lottery::StaffDeed::close_sale});
+}
+
+}  // namespace driver

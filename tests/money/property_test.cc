@@ -1,0 +1,50 @@
+// The lottery never oversells and never charges twice, whatever buyers and staff do, and whatever
+// fails meanwhile. RapidCheck draws sequences of these commands, and the arguments of each command
+// by their types.
+#include "tests/driver/commands.h"
+
+namespace driver {
+namespace {
+
+const std::vector<Command> kCommands{
+    // The number is a weight.
+    {12, [](Buyer& buyer, Count tickets, Pay pay) { buyer.buy(tickets, pay); }},
+    {4, [](Buyer& buyer, Count tickets, Twice how) { buyer.submit_twice(tickets, how); }},
+    {2, [](Buyer& buyer, Amount amount, Payout how) { buyer.withdraw(amount, how); }},
+    {2, [](Buyer& buyer, Payout how) { buyer.withdraw(buyer.balance(), how); }},
+
+    {5, [](Lottery& it, Buyer& buyer) { it.staff().refund(buyer); }},
+    {5,
+     [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().correct_balance(buyer, amount); }},
+    {1,
+     [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().decide_disputes(buyer, amount); }},
+    {1, [](Lottery& it, Amount price) { it.staff().change_price(price); }},
+    {1, [](Lottery& it) { it.staff().close_sale(); }},
+
+    {3, [](Lottery& it, Host host, Duration down) { it.crash(host, down); }},
+    {2, [](Lottery& it, Host host) { it.cut_power(host); }},
+    {2, [](Lottery& it, Host host) { it.partition(host); }},
+    {2, [](Lottery& it) { it.heal(); }},
+    {3, [](Lottery& it, Call call) { it.drop_next_response(call); }},
+    {2, [](Lottery& it, Call call, Duration delay) { it.delay_next_request(call, delay); }},
+    {6, [](Lottery& it, Trouble trouble) { it.bank().misbehave(trouble); }},
+
+    {8, [](Lottery& it, Duration duration) { it.wait(duration); }},
+    {4, [](Lottery& it, Call call) { it.run_until_request(call); }},
+    {4, [](Lottery& it) { it.run_until_idle(); }},
+    {1, [](Lottery& it) { it.run_until_drawn(); }},
+};
+
+// All other properties are checked in the background.
+void expect_promises(Lottery& lottery) {
+  EXPECT_LE(lottery.tickets_sold(), lottery.options().tickets * lottery.options().draws)
+      << "oversold";
+  for (const Buyer& buyer : lottery.buyers()) {
+    EXPECT_LE(lottery.bank().charges_of(buyer).size(), buyer.orders()) << "charged twice";
+  }
+}
+
+TEST(Money, NeverOversellsOrChargesTwice) { check_sequences(400, kCommands, expect_promises); }
+
+}  // namespace
+}  // namespace driver
