@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 
 #include "properties/engine/search/aimed/aims.h"
 #include "properties/engine/search/aimed/planner.h"
@@ -147,10 +148,74 @@ TEST(Scenes, APowerCutStrikesAtASyncAndInTheNextDiskCall) {
   }
 }
 
+// As if it were none of the first scenes.
+aim::Targets targets_of_scene(const char* name) {
+  aim::Targets targets = cli::targets_of(properties::load_scenario(name), cli::Sites::all);
+  targets.is_first = false;
+  return targets;
+}
+
+// Each run is reported with the sites of `seen`, and each of its faults as having taken effect.
+// `learned` gets what the planner has kept. If it has that already, the planner learns from it.
+std::vector<aim::Planned> plan_rounds(const std::vector<aim::Targets>& scenes, aim::Seen seen,
+                                      int rounds, std::vector<aim::Seen>& learned) {
+  aim::Planner search(scenes, {});
+  std::vector<aim::Planned> all;
+  for (; rounds > 0; --rounds) {
+    std::size_t index = 0;
+    for (const aim::Planned& run : search.next_round()) {
+      seen.outcomes.assign(run.plan.faults.size(), faults::Outcome::took_effect);
+      seen.struck_us.assign(seen.outcomes.size(), 1);
+      if (all.size() < learned.size()) {
+        search.learn(index++, learned[all.size()]);
+      } else {
+        learned.push_back(search.learn(index++, seen).value());
+      }
+      all.push_back(run);
+    }
+  }
+  return all;
+}
+
+TEST(Scenes, TheFirstGetFaultsBeforeTheOthersHaveAllBeenSeen) {
+  std::vector scenes(30, targets_of_scene("refund"));
+  scenes[20].is_first = true;
+  std::vector<aim::Seen> learned;
+  const std::vector<aim::Planned> runs =
+      plan_rounds(scenes, play_scene("refund").seen, 14, learned);
+  EXPECT_EQ(runs.front().scene, 20U);
+  EXPECT_TRUE(std::ranges::any_of(std::span(runs).first(5),
+                                  [](const aim::Planned& it) { return !it.plan.faults.empty(); }));
+  std::set<std::size_t> seen;
+  std::size_t of_others = 0;
+  for (const aim::Planned& run : runs) {
+    if (run.plan.faults.empty()) {
+      seen.insert(run.scene);
+    } else if (run.scene != 20) {
+      EXPECT_EQ(seen.size(), scenes.size());
+      ++of_others;
+    }
+  }
+  EXPECT_GT(of_others, 0U);
+}
+
+TEST(Scenes, ASmallPartOfWhatRunsHaveSeenLeadsToTheSamePlans) {
+  const std::vector scenes{targets_of_scene("refund")};
+  const aim::Seen seen = play_scene("refund").seen;
+  std::vector<aim::Seen> learned;
+  const std::vector<aim::Planned> first = plan_rounds(scenes, seen, 12, learned);
+  const std::vector<aim::Planned> again = plan_rounds(scenes, {}, 12, learned);
+  EXPECT_TRUE(std::ranges::equal(first, again, {}, &aim::Planned::plan, &aim::Planned::plan));
+  std::size_t sites = 0;
+  for (const aim::Seen& each : learned) {
+    sites += each.sites.size();
+  }
+  EXPECT_GT(sites, seen.sites.size());
+  EXPECT_LT(sites, learned.size() * seen.sites.size() / 10);
+}
+
 TEST(Scenes, TheyTakeTurnsAndBeginWithDifferentAims) {
-  const aim::Targets targets =
-      cli::targets_of(properties::load_scenario("refund"), cli::Sites::all);
-  const std::vector scenes(4, targets);
+  const std::vector scenes(4, targets_of_scene("refund"));
   const aim::Seen seen = play_scene("refund").seen;
   aim::Planner search(scenes, {});
   ASSERT_EQ(search.next_round().size(), scenes.size());
@@ -218,9 +283,7 @@ TEST(Scenes, StaffReturnNoPayoutWhileTheLedgersClockIsAhead) {
 }
 
 TEST(Scenes, OneWithRandomFaultsGetsNewSeedsInEachShard) {
-  const std::vector targets{
-      cli::targets_of(properties::load_scenario("refund"), cli::Sites::all),
-      cli::targets_of(properties::load_scenario("payout_doubt"), cli::Sites::all)};
+  const std::vector targets{targets_of_scene("refund"), targets_of_scene("payout_doubt")};
   const aim::Seen seen = play_scene("refund").seen;
   std::multiset<std::uint64_t> seeds;
   for (const std::uint64_t shard : {0U, 1U}) {
@@ -242,8 +305,7 @@ TEST(Scenes, OneWithRandomFaultsGetsNewSeedsInEachShard) {
 
 // Each fault of a run is reported to have taken effect.
 TEST(Scenes, SingleFaultsAtTheBankAreTriedLongBeforeTheOthers) {
-  const std::vector targets{
-      cli::targets_of(properties::load_scenario("purchase_bank"), cli::Sites::all)};
+  const std::vector targets{targets_of_scene("purchase_bank")};
   aim::Seen seen = play_scene("purchase_bank").seen;
   aim::Planner search(targets, {});
   aim::Coverage coverage;
@@ -293,6 +355,16 @@ TEST(Scenes, ACampaignAimsBesideItsSeedsAndGoesOnWhereItHasEnded) {
   EXPECT_GT(first.at("tried").get<int>(), 10);
   EXPECT_NE(first.at("left").dump().find("purchase_bank_silent, seed 8, "), std::string::npos);
   EXPECT_GT(campaign().at("tried").get<int>(), first.at("tried").get<int>());
+}
+
+// The run is repeated in a new program, which must accept a scene whose faults begin at time 0.
+TEST(Scenes, AnAimedRunFromTheStartIsRepeated) {
+  const cli_test::Folder folder;
+  const Ended ended = run_drawproof({"fuzz", "--scenario", "settlement_backlog", "--search",
+                                     "aimed", "--runs", "2", "--repeat", "100", "--db",
+                                     folder.path() + "/c.db", "--findings", folder.path()});
+  EXPECT_EQ(ended.code, 0) << ended.out;
+  EXPECT_NE(cli_test::after(ended.out, "Repeated       "), "0");
 }
 
 // The first tab is refused during an outage of the bank. The request of the second arrives after
@@ -346,8 +418,8 @@ TEST(Scenes, TheDefaultCampaignIsAimed) {
 TEST(Scenes, ACampaignOfMixedHasThemAll) {
   const cli_test::Folder folder;
   const Ended ended =
-      run_drawproof({"fuzz", "--search", "aimed", "--seed-base", "1", "--runs", "36", "--jobs", "1",
-                     "--json", "--db", folder.path() + "/c.db", "--findings", folder.path()});
+      run_drawproof({"fuzz", "--search", "aimed", "--seed-base", "1", "--runs", "100", "--jobs",
+                     "1", "--json", "--db", folder.path() + "/c.db", "--findings", folder.path()});
   EXPECT_EQ(ended.code, 0) << ended.err;
   const std::string left = faults::parse_json(ended.out, "report").at("aimed").at("left").dump();
   for (const properties::Scenario& scene : cli::shipped_scenes()) {

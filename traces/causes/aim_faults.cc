@@ -146,11 +146,13 @@ class FaultAimer {
   void rank_disturbances() {
     const run_diff::Ids named = run_.ids.named_in(trace_.verdict.message);
     const std::vector<bool> is_about = calls_about(run_, with_related_ids(run_, named));
+    // Among many users and polls, any other call would only set the timing again.
+    is_own_ =
+        system_.about.project || named.empty() ? std::vector(is_about.size(), true) : is_about;
     std::erase_if(disturbed_, [&](const Disturbance& it) {
       const story::CallRow& call = run_.calls[it.call];
-      // Among many users, another one's call would only set the timing again.
-      const bool is_foreign = !system_.about.project && !named.empty() && !is_about[it.call];
-      return is_foreign || call.sent_us < from_ms_ * 1000 || call.sent_us > trace_.verdict.at_us;
+      return !is_own_[it.call] || call.sent_us < from_ms_ * 1000 ||
+             call.sent_us > trace_.verdict.at_us;
     });
     std::ranges::sort(disturbed_, {}, [&](const Disturbance& it) {
       const story::CallRow& call = run_.calls[it.call];
@@ -197,7 +199,8 @@ class FaultAimer {
       const auto is_end = [&](story::HostIndex it) {
         return it == call.caller || it == call.callee;
       };
-      if (at_us >= latest_us && at_us < span.from_us && std::ranges::any_of(span.hosts, is_end)) {
+      if (at_us >= latest_us && at_us < span.from_us && is_own_[i] &&
+          std::ranges::any_of(span.hosts, is_end)) {
         latest_us = at_us;
         faults::AtCall site = at_call_of(run_, i, from_ms_);
         site.moment = is_answered ? faults::CallMoment::answer : faults::CallMoment::request;
@@ -245,15 +248,14 @@ class FaultAimer {
   const std::int64_t from_ms_;
   Budget& budget_;
   std::vector<Disturbance> disturbed_;  // the most promising first
+  std::vector<bool> is_own_;            // for each call: whether a fault may name it
 };
 
 }  // namespace
 
 std::optional<traces::Trace> with_aimed_faults(const runs::System& system,
                                                const traces::Trace& trace, Budget& budget) {
-  // Where traces are not kept, one fault explains as well as another.
-  const auto timed = std::ranges::count_if(trace.plan.faults, is_timed);
-  const bool has_timed = timed >= (system.about.project ? 1 : 2);
+  const bool has_timed = std::ranges::any_of(trace.plan.faults, is_timed);
   const bool has_several = system.about.project && system.about.aiming &&
                            std::ranges::count_if(trace.plan.faults, strikes) > 1;
   if ((!system.about.aiming && !system.about.project) || (!has_timed && !has_several) ||
@@ -270,7 +272,7 @@ std::optional<traces::Trace> with_aimed_faults(const runs::System& system,
   if (!aimed && has_several) {
     aimed = aimer.with_one_late_client(system.about.aiming->scenes.front().longest_hold);
   }
-  return aimed || !system.about.project ? aimed : aimer.with_each_replaced();
+  return aimed ? aimed : aimer.with_each_replaced();
 }
 
 }  // namespace commands

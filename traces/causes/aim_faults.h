@@ -8,8 +8,8 @@
 namespace commands {
 
 // First it tries, in place of all faults, to lose or hold one of the calls that they have
-// disturbed. If that is not enough, and the system is a project, it tries to delay one write
-// of a client, and then replaces the faults one by one. Each change is kept only if a run has the
+// disturbed. In a project it then tries to delay one write of a client. If that is not enough, it
+// replaces the faults one by one. Each change is kept only if a run has the
 // same failure. Null: none was. REQUIRES: the trace fails as it says.
 std::optional<traces::Trace> with_aimed_faults(const runs::System& system,
                                                const traces::Trace& trace, Budget& budget);

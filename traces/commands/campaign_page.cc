@@ -274,8 +274,9 @@ std::string aimed_search_of(const aim::Coverage& coverage) {
   for (const std::string& aim : coverage.left | std::views::take(kListed)) {
     items += element("li", html_text(aim));
   }
-  const std::string title = fmt::format("Not tried: {}{}", coverage.left.size(),
-                                        coverage.left.size() > kListed ? ", of which these are next" : "");
+  const std::string title =
+      fmt::format("Not tried: {}{}", coverage.untried(),
+                  coverage.untried() > kListed ? ", of which these are next" : "");
   return element("h2", "Aimed search") +
          element("p", fmt::format("{}, in {} runs.", words_of(coverage), coverage.runs)) +
          (items.empty() ? "" : element("details", element("summary", title) + element("ul", items)));

@@ -6,24 +6,25 @@
 #include <filesystem>
 #include <memory>
 
+#include "properties/engine/observed/coverage.h"
+#include "properties/engine/processes/hang_limit.h"
+#include "properties/engine/processes/interrupt.h"
+#include "properties/engine/processes/machine.h"
+#include "properties/engine/trace/writer.h"
+#include "system/input/duration.h"
+#include "system/text/text.h"
 #include "traces/commands/campaign_report.h"
+#include "traces/commands/first_proofs.h"
 #include "traces/commands/fuzz_options.h"
 #include "traces/commands/review.h"
 #include "traces/commands/shrink.h"
-#include "traces/terminal/system_words.h"
 #include "traces/commands/systems.h"
-#include "traces/findings/trace_files.h"
-#include "traces/terminal/words.h"
-#include "system/input/duration.h"
-#include "traces/fuzz/notes.h"
-#include "properties/engine/processes/hang_limit.h"
-#include "properties/engine/observed/coverage.h"
 #include "traces/findings/known_findings.h"
-#include "properties/engine/processes/interrupt.h"
-#include "properties/engine/processes/machine.h"
+#include "traces/findings/trace_files.h"
+#include "traces/fuzz/notes.h"
 #include "traces/terminal/progress.h"
-#include "system/text/text.h"
-#include "properties/engine/trace/writer.h"
+#include "traces/terminal/system_words.h"
+#include "traces/terminal/words.h"
 
 namespace commands {
 namespace {
@@ -196,6 +197,7 @@ void shrink_findings(const FuzzOptions& options, const fuzz::Overview& overview)
     const bool fit = kind == fuzz::Kind::safety_violated || kind == fuzz::Kind::liveness_violated ||
                      kind == fuzz::Kind::aborted;
     if (terminal::interrupted() || !fit || finding.trace.empty() ||
+        finding.cause.place == kPlaceOfProofs ||
         std::filesystem::exists(small_file(finding.trace))) {
       continue;
     }
@@ -246,7 +248,7 @@ void tell_findings(const FuzzOptions& options, const fuzz::Overview& overview) {
   std::fflush(out);
 }
 
-int run_fuzz(FuzzOptions& options) {
+int run_fuzz(const Chosen& chosen, FuzzOptions& options) {
   std::unique_ptr<fuzz::CampaignFile> file;
   if (options.resume) {
     file = std::make_unique<fuzz::CampaignFile>(options.db, fuzz::Access::write);
@@ -287,6 +289,7 @@ int run_fuzz(FuzzOptions& options) {
       fuzzer.add_failed_run(*failed);
     }
     if (failed || !options.system.about.baseline.evidence.tests_nothing()) {
+      prove_first(chosen, options, fuzzer);
       fuzzer.run();
     }
     evidence = campaign.set_evidence(evidence_of(options.system, fuzzer.totals()),
@@ -306,7 +309,12 @@ int run_fuzz(FuzzOptions& options) {
     ids.insert(id);
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
-  evidence.aimed = overview.evidence.aimed;
+  evidence.aimed = overview.evidence.aimed;  // of all shards in the database
+  if (evidence.aimed && totals.aimed && totals.aimed->left.size() > evidence.aimed->left.size()) {
+    aim::Coverage whole = *evidence.aimed;
+    whole.left = totals.aimed->left;
+    evidence.aimed = std::make_shared<aim::Coverage>(std::move(whole));
+  }
   overview.evidence = evidence;  // the database may have that of other projects too
   teller.summary(totals, terminal::monotonic_us() - started_us, spent_s, terminal::interrupted());
   shrink_findings(options, overview);
@@ -408,7 +416,7 @@ int choose_and_fuzz(const Choose& choose, const CLI::App& command, const FuzzArg
     options.hang_after = "10m";
   }
   set_limit(options.hang_after);
-  return run_fuzz(options);
+  return run_fuzz(chosen, options);
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "properties/engine/runs/exit_code.h"
 #include "traces/commands/campaign_report.h"
 #include "traces/commands/explain.h"
+#include "traces/commands/first_proofs.h"
 #include "traces/terminal/progress.h"
 #include "traces/terminal/system_words.h"
 #include "traces/terminal/words.h"
@@ -30,6 +31,10 @@ class Review {
     const std::string file = best_trace(finding);
     const bool would_hang = finding.cause.kind == fuzz::Kind::hung;
     if (terminal::interrupted() || !is_there(file) || would_hang) {
+      return examined;
+    }
+    if (finding.cause.place == kPlaceOfProofs) {  // its file is no trace
+      finding.explanation = finding.diagnostics;
       return examined;
     }
     if (!explanations_.contains(file)) {

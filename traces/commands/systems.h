@@ -48,6 +48,9 @@ struct Chosen {
   std::function<Replayed(const runs::System&, const Showing&)> show = show_verdict;
   // For `prove`. Empty: plan_of_faults() (prove/plan.h).
   std::function<search::ProofPlan(const runs::System&, const search::Proving&)> plan_proofs = {};
+  // For `fuzz`: the proofs that take about a second each. May be empty.
+  std::function<search::ProofPlan(const runs::System&, const search::Proving&)> plan_quick_proofs =
+      {};
 };
 using Choose = std::function<Chosen(const Clues&)>;
 

@@ -239,7 +239,7 @@ void merge_corpora(Sqlite& into, Sqlite& other, const IdMap& builds, const IdMap
   if (has_table(other, "aimed_runs")) {
     sqlite::Query aimed = other.query("SELECT * FROM aimed_runs");
     while (aimed.step()) {
-      into.run("INSERT OR IGNORE INTO aimed_runs VALUES (?1, ?2, ?3, ?4, ?5)",
+      into.run("INSERT OR IGNORE INTO aimed_runs VALUES (?1, ?2, ?3, ?4, CAST(?5 AS BLOB))",
                builds.at(aimed.integer(0)), scenarios.at(aimed.integer(1)), aimed.integer(2),
                aimed.text(3), aimed.text(4));
     }

@@ -1,4 +1,5 @@
 #include "traces/fuzz/evidence_table.h"
+#include "properties/engine/observed/coverage.h"
 
 namespace fuzz {
 
@@ -28,9 +29,17 @@ Evidence note_evidence(Sqlite& database, const EvidenceKey& key, Evidence eviden
       evidence.aimed = evidence.aimed ? evidence.aimed : before.aimed;
     }
   }
+  // The planner recomputes all untried faults from `aimed_runs`. Reports need only the next ones.
+  constexpr std::size_t kUntriedKept = 500;
+  Evidence stored = evidence;
+  if (stored.aimed && stored.aimed->left.size() > kUntriedKept) {
+    aim::Coverage shorter = *stored.aimed;
+    shorter.left.resize(kUntriedKept);
+    stored.aimed = std::make_shared<aim::Coverage>(std::move(shorter));
+  }
   database.run("INSERT OR REPLACE INTO evidence VALUES (?1, ?2, ?3, ?4)", key.build, key.scenario,
                key.shard,
-               json_of(evidence, {}).dump(-1, ' ', false, faults::Json::error_handler_t::replace));
+               json_of(stored, {}).dump(-1, ' ', false, faults::Json::error_handler_t::replace));
   return evidence;
 }
 

@@ -41,11 +41,11 @@ RunRow row_of(const Done& done, const std::vector<Failure>& failures) {
   return row;
 }
 
-// The first seeds find most of what seeds find, whereas the faults at the provider are a list that
-// has to be finished. So the seeds' share falls after the first minutes, until that list is done.
-std::uint64_t aimed_events_per_event_of_seeds(bool prefers_provider, std::uint64_t aimed_runs) {
-  constexpr std::uint64_t kFirstAimedRuns = 500;
-  if (!prefers_provider) {
+// The first seeds find most of what seeds find, whereas a list of single faults has to be finished.
+// So the seeds' share falls after the first minutes, until that list is done.
+std::uint64_t aimed_events_per_event_of_seeds(bool has_list, std::uint64_t aimed_runs) {
+  constexpr std::uint64_t kFirstAimedRuns = 1000;
+  if (!has_list) {
     return 1;
   }
   return aimed_runs < kFirstAimedRuns ? 5 : 29;
@@ -75,9 +75,11 @@ Fuzzer::Fuzzer(const FuzzerOptions& options, const runs::System& system, Campaig
       const std::uint64_t first_seed = system_.about.aiming->is_beside_seeds ? schedule.seed_base : 1;
       rounds_ = std::make_shared<AimedRounds>(
           *system_.about.aiming,
-          AimedRounds::Options{
-              .share = {.shard = schedule.shard, .shards = schedule.shards, .first_seed = first_seed},
-              .recall = std::bind_front(&Campaign::seen_in_aimed_run, &campaign_)});
+          AimedRounds::Options{.share = {.shard = schedule.shard,
+                                         .shards = schedule.shards,
+                                         .first_seed = first_seed},
+                               .recall = std::bind_front(&Campaign::seen_in_aimed_run, &campaign_),
+                               .remember = std::bind_front(&Campaign::add_aimed_run, &campaign_)});
     }
   }
 }
@@ -89,6 +91,16 @@ void Fuzzer::add_failed_run(const Result& result) {
   done.first.result = result;
   campaign_.add_aimed_run(done.first.task, "");
   count_aimed(done);
+}
+
+void Fuzzer::add_counterexample(const Failure& failure, const std::string& file) {
+  RunRow row;
+  row.task = {.seed = 1, .branch = {{.at_ms = 0, .future = 4}}, .aimed = faults::Plan()};
+  campaign_.add_aimed_run(row.task, "");
+  const Recorded recorded = campaign_.add_failure(row, failure);
+  campaign_.set_trace(recorded.finding, file);
+  ++totals_.failed;
+  totals_.findings.emplace(recorded.finding, failure.cause.kind);
 }
 
 // A fork may fail after the last run has started. Suspects are still run then, until one fails; the
@@ -155,8 +167,8 @@ void Fuzzer::count_aimed(const Done& done) {
     fail(row, failure, done.first.result ? done.first.result->trace : "");
   }
   totals_.repeated += done.second ? 1 : 0;
-  const bool prefers_provider = rounds_ && rounds_->prefers_provider();
-  aimed_events_ += row.events / aimed_events_per_event_of_seeds(prefers_provider, totals_.aimed_runs);
+  const bool has_list = rounds_ && rounds_->has_priority_list();
+  aimed_events_ += row.events / aimed_events_per_event_of_seeds(has_list, totals_.aimed_runs);
   ++totals_.aimed_runs;
   count_events(row);
 }
@@ -220,9 +232,6 @@ void Fuzzer::take(const runs::Run& run) {
   }
   if (done.first.task.aimed) {
     count_aimed(done);
-    if (done.complete()) {
-      campaign_.add_aimed_run(done.first.task, run.seen ? to_text(*run.seen) : "");
-    }
     return;
   }
   if (const std::optional<Result>& result = done.first.result) {

@@ -87,6 +87,8 @@ class Fuzzer {
 
   // Records a run that has failed before the campaign began. Only its trace reproduces it.
   void add_failed_run(const Result& result);
+  // Records what a proof has found, in the same way. `file` is no trace, but `replay` opens it.
+  void add_counterexample(const Failure& failure, const std::string& file);
   // Returns when all runs are done, the time is up, or the user interrupts the campaign. After an
   // interruption, unfinished runs do not count. Errors: faults::InputError if the database fails,
   // std::runtime_error if the system cannot start a process.

@@ -15,6 +15,23 @@
 namespace cli {
 namespace {
 
+// The ledger commits its database only after many entries, because its log has them.
+std::optional<traces::OpenDatabase> open_books(properties::Universe& universe,
+                                               const std::string& host, const std::string& file) {
+  store::Database* const books = file == "books.db" ? universe.books_of(host) : nullptr;
+  if (books == nullptr) {
+    return std::nullopt;
+  }
+  sqlite3* const connection = books->native_handle();
+  const auto image = [connection] {
+    sqlite3_int64 size = 0;
+    const std::unique_ptr<unsigned char, decltype(&sqlite3_free)> bytes(
+        sqlite3_serialize(connection, "main", &size, 0), sqlite3_free);
+    return bytes ? std::string(bytes.get(), bytes.get() + size) : std::string();
+  };
+  return traces::OpenDatabase{.changes = sqlite3_total_changes64(connection), .image = image};
+}
+
 runs::Played play_again(const runs::Replay& replay) {
   const Recipe recipe = recipe_of(replay.trace, "recipe", "").recipe(replay.trace.seed);
   const traces::RunHow& run = replay.how;
@@ -25,10 +42,13 @@ runs::Played play_again(const runs::Replay& replay) {
   how.before = [&](properties::Universe& universe) {
     universe.turn(run.turn_at_s == 0 ? run.future : 0);
     if (run.between) {
-      const traces::LiveRun live{universe.world(), universe.nemesis(),
-                                 [&universe](const std::set<std::string>& hosts, std::size_t most) {
-                                   return waits_text(universe.waits(), hosts, most);
-                                 }};
+      const traces::LiveRun live{
+          .world = universe.world(),
+          .nemesis = universe.nemesis(),
+          .waits = [&universe](
+                       const std::set<std::string>& hosts,
+                       std::size_t most) { return waits_text(universe.waits(), hosts, most); },
+          .open_database = std::bind_front(open_books, std::ref(universe))};
       universe.world().set_between([&run, live](simnet::Time next) { run.between(live, next); });
       universe.before_the_end([&run, live] { run.between(live, simnet::Time::max()); });
     }

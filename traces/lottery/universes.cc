@@ -100,17 +100,6 @@ traces::Trace drawn_trace(const Recipe& recipe) {
   return trace;
 }
 
-// Does what every universe would do once for its process, so that workers inherit it.
-void prepare_workers() {
-  simnet::set_up_sqlite();
-  lottery::PageScript::shared();
-  lottery::compiled_page_views();
-  lottery::page_model_path();
-  const crypto::Signer signer("loads the algorithm");
-  store::Database books({":memory:", ""});
-  lottery::create_schema(books);
-}
-
 fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
   const Recipe recipe = recipe_of_task(options, task);
   if (!task.forks.empty()) {
@@ -131,6 +120,16 @@ fuzz::Result run_universe(const RunOptions& options, const fuzz::Task& task) {
 }
 
 }  // namespace
+
+void prepare_workers() {
+  simnet::set_up_sqlite();
+  lottery::PageScript::shared();
+  lottery::compiled_page_views();
+  lottery::page_model_path();
+  const crypto::Signer signer("loads the algorithm");
+  store::Database books({":memory:", ""});
+  lottery::create_schema(books);
+}
 
 runs::Counted counted_of(const Report& report) {
   runs::Counted counted{report.events,

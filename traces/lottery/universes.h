@@ -24,6 +24,9 @@ class Universes {
   std::shared_ptr<const fuzz::Aiming> aiming_;
 };
 
+// Does what every run would do once for its process, so that forked workers inherit it.
+void prepare_workers();
+
 // What a sweep or campaign counts of a run.
 runs::Counted counted_of(const properties::Report& report);
 

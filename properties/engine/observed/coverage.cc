@@ -38,7 +38,7 @@ std::string rows_of(const Coverage& coverage) {
 
 std::string words_of_untried(const Coverage& coverage) {
   std::vector<std::string> parts;
-  if (const std::size_t left = coverage.left.size(); left > 0) {
+  if (const std::uint64_t left = coverage.untried(); left > 0) {
     parts.push_back(fmt::format("{} aimed fault{} not tried (--json has the list)", left,
                                 left == 1 ? " was" : "s were"));
   }

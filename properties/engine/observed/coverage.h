@@ -24,6 +24,9 @@ struct Coverage {
     std::uint64_t without_effect = 0;  // even in a run of their own
   };
   AtProvider at_provider = {};
+
+  // A campaign's database has only the beginning of `left`.
+  std::uint64_t untried() const { return aims >= tried ? aims - tried : left.size(); }
 };
 
 // "41 sites, 312 of 330 aimed faults tried"

@@ -65,6 +65,7 @@ struct Targets {
   bool is_small = false;
   // Its own faults strike at random. It gets no aims, but a share of each round for new seeds.
   bool is_random = false;
+  bool is_first = false;     // its single faults find the most for their cost, so they come early
   bool has_threads = false;  // the services are guests, whose threads can be stalled one by one
   // Its faults name their requests, and come first at the calls that have an effect (effects.h).
   bool aims_at_effects = false;

@@ -23,14 +23,25 @@ constexpr int kMovePerFork = 4;
 // Tells when some files of a disk have changed.
 class FileWatch {
  public:
-  FileWatch(const simnet::Host& host, std::string prefix)
-      : host_(host), prefix_(std::move(prefix)), activity_(activity()), hash_(hash()) {}
+  FileWatch(const LiveRun& run, const std::string& host, std::string prefix)
+      : run_(run),
+        host_(*run.world.find(host)),
+        prefix_(std::move(prefix)),
+        activity_(activity()),
+        hash_(hash()),
+        changes_(changes()) {}
 
   bool has_changed() {
-    return std::exchange(activity_, activity()) != activity() && hash() != hash_;
+    return changes() != changes_ ||
+           (std::exchange(activity_, activity()) != activity() && hash() != hash_);
   }
 
  private:
+  std::int64_t changes() const {
+    const auto open = run_.open_database ? run_.open_database(host_.name(), prefix_) : std::nullopt;
+    return open ? open->changes : -1;
+  }
+
   std::uint64_t activity() const {
     const simnet::Disk* const disk = host_.used_disk();
     return disk == nullptr ? 0 : disk->stats().calls + disk->epoch();
@@ -49,10 +60,12 @@ class FileWatch {
     return simnet::hash_bytes(hashes);
   }
 
+  const LiveRun run_;
   const simnet::Host& host_;
   const std::string prefix_;
   std::uint64_t activity_;
   const std::uint64_t hash_;
+  const std::int64_t changes_;
 };
 
 class PausedRun {
@@ -120,7 +133,7 @@ class PausedRun {
         brief_until_us_ = now_us() + std::max(kShortestMove_us, kMovePerFork * forking_us_);
       }
     } else if (order.contains("change")) {
-      watch_.emplace(*run.world.find(order.at("change").get<std::string>()), order.at("prefix"));
+      watch_.emplace(run, order.at("change"), order.at("prefix"));
     } else {
       options_.answer(run, order.at("finish"));
       is_finishing_ = true;

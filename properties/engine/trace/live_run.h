@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -23,6 +24,14 @@ class Nemesis;
 
 namespace traces {
 
+// A database whose program keeps a transaction open across events, and can redo it after a crash.
+// The state of the system is then in the connection, and the file lags behind.
+struct OpenDatabase {
+  std::int64_t changes = 0;  // grows with each changed row
+  // With what is not committed. It may read the disk, so call it in a fork.
+  std::function<std::string()> image;
+};
+
 struct LiveRun {
   simnet::World& world;
   faults::Nemesis& nemesis;
@@ -34,6 +43,9 @@ struct LiveRun {
   std::function<std::string(std::string_view text)> cleaned = {};
   // What its checks could not judge; complete only after the last event. Set if `guest_of` is.
   std::function<BlindSpots()> blind_spots = {};
+  // Null: the file is no such database, or is not open. May be empty.
+  std::function<std::optional<OpenDatabase>(const std::string& host, const std::string& file)>
+      open_database = {};
 };
 
 // Called before each event with its time, and with Time::max() after the last one.

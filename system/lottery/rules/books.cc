@@ -1,5 +1,6 @@
 #include "system/lottery/rules/books.h"
 
+#include "system/lottery/rules/tracepoints.h"
 #include "system/probe/invariant.h"
 
 namespace lottery {
@@ -95,6 +96,7 @@ Books::Known& Books::known(std::string_view id) {
 Account& Books::changing(std::string_view id) {
   Known& known = this->known(id);
   known.changed = true;
+  probe::tracepoint(AccountChanged{id});
   return known.account;
 }
 

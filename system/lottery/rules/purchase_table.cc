@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "system/lottery/rules/schema.h"
+#include "system/lottery/rules/tracepoints.h"
 #include "system/probe/invariant.h"
 
 namespace lottery {
@@ -160,6 +161,7 @@ void PurchaseTable::insert(const Purchase& purchase) {
       purchase.count, purchase.price, name_of(purchase.state), purchase.hold_deadline_us,
       purchase.draw_version);
   count(purchase, purchase.state, 1);
+  probe::tracepoint(PurchaseChanged{purchase.id, purchase.user, name_of(purchase.state)});
 }
 
 void PurchaseTable::save(Purchase& purchase) {
@@ -176,6 +178,7 @@ void PurchaseTable::save(Purchase& purchase) {
     count(purchase, purchase.stored_state, -1);
     count(purchase, purchase.state, 1);
     purchase.stored_state = purchase.state;
+    probe::tracepoint(PurchaseChanged{purchase.id, purchase.user, name_of(purchase.state)});
   }
   database_.run(
       "UPDATE purchases SET state = ?2, attempt = ?3, hold_deadline_us = ?4, "

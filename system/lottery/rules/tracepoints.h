@@ -20,6 +20,15 @@ struct CommandBegan {
   std::int64_t position = 0;
 };
 struct CommandEnded {};
+// Between those two: what the command has changed.
+struct PurchaseChanged {
+  std::string_view purchase;
+  std::string_view user;
+  std::string_view state;
+};
+struct AccountChanged {
+  std::string_view account;
+};
 struct ShelfMarked {
   std::string_view shelf;
   std::int64_t place = 0;

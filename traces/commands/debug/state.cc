@@ -1,7 +1,10 @@
 #include "traces/commands/debug/state.h"
 
 #include <algorithm>
+#include <filesystem>
 
+#include "properties/engine/processes/apart.h"
+#include "properties/engine/trace/writer.h"
 #include "simnet/guests/program.h"
 #include "simnet/world.h"
 #include "system/input/options.h"
@@ -108,6 +111,13 @@ std::string answer(const traces::LiveRun& run, const faults::Json& question) {
   try {
     if (host.used_disk() != nullptr) {
       write_files(*host.used_disk(), question.at(2), question.at(3));
+    }
+    const auto open = run.open_database ? run.open_database(name, question.at(2)) : std::nullopt;
+    if (const std::string image = open ? traces::Apart(open->image).wait().value_or("") : "";
+        !image.empty()) {
+      const std::string file = path_below(question.at(3), question.at(2));
+      std::filesystem::remove(file + "-journal");
+      input::save_text(image, file, true, "sql");
     }
     return {};
   } catch (const faults::InputError& error) {

@@ -48,7 +48,8 @@ std::string kind_of_answer(const calls::Answer& answer) {
 }  // namespace
 
 CallWatch::CallWatch(properties::Universe& universe, const properties::Scenario& scenario)
-    : watch_(universe.world(), redactor_,
+    : world_(universe.world()),
+      watch_(universe.world(), redactor_,
              {.calls = {.own_protocols = witness::rpc_decoder,
                         .ports = {lottery::kHttpPort, lottery::kDeskPort, lottery::kLedgerPort}},
               .kind_of = kind_of_answer}),
@@ -60,6 +61,19 @@ CallWatch::CallWatch(properties::Universe& universe, const properties::Scenario&
       syncs_.watch(machine);
     }
   }
+}
+
+void CallWatch::observe(std::function<void(const faults::PassingCall&)> observer) {
+  watch_.also_tell([this, observer = std::move(observer)](const calls::Live::Passing& passing) {
+    const calls::Call& call = watch_.live().calls()[passing.index];
+    observer(
+        {.id = passing.index,
+         .moment = passing.is_answer ? faults::CallMoment::answer : faults::CallMoment::request,
+         .caller = world_.host(call.caller).name(),
+         .callee = world_.host(call.callee).name(),
+         .operation = watch_.operation_of(passing.index),
+         .serving = {}});
+  });
 }
 
 aim::Seen CallWatch::seen(const aim::Targets& targets, simnet::Time until) const {

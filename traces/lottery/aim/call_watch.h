@@ -14,9 +14,12 @@ class CallWatch {
   // REQUIRES: the universe has not run yet, and this outlives it.
   CallWatch(properties::Universe& universe, const properties::Scenario& scenario);
 
+  // `observer` hears of each request and response that is about to leave its sender.
+  void observe(std::function<void(const faults::PassingCall&)> observer);
   aim::Seen seen(const aim::Targets& targets, simnet::Time until) const;
 
  private:
+  simnet::World& world_;
   traces::Redactor redactor_;  // a universe has no secrets
   aim::Watch watch_;
   aim::SyncPoints syncs_;

@@ -134,6 +134,10 @@ std::vector<aim::Service> services_of(const properties::Scenario& scenario) {
     services.push_back(
         {.name = properties::kDrillHost, .machines = {properties::kDrillHost}, .kinds = network});
   }
+  if (scenario.is_scripted) {
+    services.push_back(
+        {.name = properties::kStaffHost, .machines = {properties::kStaffHost}, .kinds = network});
+  }
   std::erase_if(services, [](const aim::Service& it) { return it.machines.empty(); });
   for (aim::Service& service : services) {
     std::erase_if(service.kinds, [&](Kind kind) {
@@ -165,6 +169,7 @@ aim::Targets targets_of(const properties::Scenario& scenario, Sites sites) {
   targets.has_serving = false;
   targets.is_small = scenario.scene.has_value();
   targets.is_random = scenario.scene && scenario.scene->is_random;
+  targets.is_first = scenario.scene && scenario.scene->is_first && !targets.is_random;
   return targets;
 }
 

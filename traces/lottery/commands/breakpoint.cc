@@ -14,6 +14,13 @@ void Breakpoint::on_event(simnet::Time at, const std::string& host, const env::E
   }
 }
 
+void Breakpoint::on_tracepoint(simnet::Time at, const std::string& host,
+                               const probe::Tracepoint& point) {
+  if (!stopped_ && inner_ != nullptr) {
+    inner_->on_tracepoint(at, host, point);
+  }
+}
+
 void Breakpoint::on_violation(simnet::Time at) {
   if (break_.is_violation(at)) {
     stop();

@@ -21,6 +21,8 @@ class Breakpoint : public properties::Watcher {
 
   void on_event(simnet::Time at, const std::string& host, const env::EventRef& event) override;
   void on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) override;
+  void on_tracepoint(simnet::Time at, const std::string& host,
+                     const probe::Tracepoint& point) override;
   void on_violation(simnet::Time at) override;
 
   bool stopped() const { return stopped_; }

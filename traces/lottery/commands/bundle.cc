@@ -5,6 +5,7 @@
 #include "traces/lottery/commands/prove_options.h"
 #include "traces/lottery/commands/reference_pages.h"
 #include "traces/lottery/lottery_system.h"
+#include "traces/lottery/prove/orders.h"
 #include "traces/lottery/prove/paths.h"
 
 #include <CLI/CLI.hpp>
@@ -37,7 +38,8 @@ std::shared_ptr<const commands::Bundled> bundled_lottery(const std::string& call
   lottery->choose = [bounds](const std::string& program) {
     return commands::Chosen{.system = lottery_system(program),
                             .show = show_replay,
-                            .plan_proofs = std::bind_front(&ProveOptions::plan, bounds)};
+                            .plan_proofs = std::bind_front(&ProveOptions::plan, bounds),
+                            .plan_quick_proofs = quick_proofs};
   };
   lottery->add_run = [called_as](CLI::App& program, Action& action) {
     add_run(program, called_as, action);

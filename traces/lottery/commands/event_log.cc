@@ -4,11 +4,13 @@
 #include <utility>
 
 #include "faults/plan.h"
+#include "properties/engine/trace/trace.h"
+#include "system/lottery/protocol/entry_codec.h"
+#include "system/lottery/protocol/events.h"
 #include "system/rpc/parse.h"
 #include "system/text/json_text.h"
-#include "traces/terminal/colour.h"
 #include "system/text/text.h"
-#include "properties/engine/trace/trace.h"
+#include "traces/terminal/colour.h"
 
 namespace cli {
 namespace {
@@ -71,6 +73,9 @@ void EventLog::line(simnet::Time at, const std::string& host, const std::string&
 
 void EventLog::on_event(simnet::Time at, const std::string& host, const env::EventRef& event) {
   const std::string& word = options_.followed;
+  if (const auto* entry = event.as<lottery::EntryCommitted>(); entry != nullptr && !word.empty()) {
+    committed_ = entry->payload;
+  }
   if (!told(at) || !(word.empty() || host == word || names_word(event.encode(), word))) {
     return;
   }
@@ -85,6 +90,37 @@ void EventLog::on_event(simnet::Time at, const std::string& host, const env::Eve
               {"host", host},
               {"name", name},
               {"fields", rpc::parse(event.describe())}});
+}
+
+void EventLog::on_tracepoint(simnet::Time at, const std::string& host,
+                             const probe::Tracepoint& point) {
+  const std::string& word = options_.followed;
+  Json fields = Json::object();
+  if (const auto* began = point.as<lottery::CommandBegan>()) {
+    command_ = *began;
+  } else if (const auto* purchase = point.as<lottery::PurchaseChanged>();
+             purchase != nullptr && (purchase->purchase == word || purchase->user == word)) {
+    fields = {{"purchase", purchase->purchase}, {"state", purchase->state}};
+  } else if (const auto* account = point.as<lottery::AccountChanged>();
+             account != nullptr && !word.empty() && names_word(account->account, word)) {
+    fields = {{"account", account->account}};
+  }
+  if (fields.empty() || !command_ || !told(at)) {
+    return;
+  }
+  fields["entry"] = command_->entry;
+  fields["by"] =
+      lottery::command_to_json(lottery::decode_entry(committed_).commands.at(command_->position))
+          .at("type");
+  ++lines_;
+  if (!options_.json) {
+    line(at, host, "ledger.changed", fields, terminal::kDim);
+    return;
+  }
+  print_line({{"type", "row"},
+              {"at_us", traces::microseconds(at)},
+              {"host", host},
+              {"fields", std::move(fields)}});
 }
 
 void EventLog::on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) {

@@ -2,10 +2,12 @@
 // JSON. docs/reference/file-formats.md documents the members.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "faults/input.h"
 #include "properties/lottery/universe/watcher.h"
+#include "system/lottery/rules/tracepoints.h"
 
 namespace cli {
 
@@ -23,6 +25,9 @@ class EventLog : public properties::Watcher {
 
   void on_event(simnet::Time at, const std::string& host, const env::EventRef& event) override;
   void on_fault(simnet::Time at, const faults::Fault& fault, bool strikes) override;
+  // The changes of a purchase or account that is followed, which no event may name.
+  void on_tracepoint(simnet::Time at, const std::string& host,
+                     const probe::Tracepoint& point) override;
 
   // How many lines were printed.
   std::uint64_t lines() const { return lines_; }
@@ -34,6 +39,8 @@ class EventLog : public properties::Watcher {
 
   const EventLogOptions options_;
   std::uint64_t lines_ = 0;
+  std::string committed_;  // the entry that is being applied, if something is followed
+  std::optional<lottery::CommandBegan> command_;
 };
 
 // Prints JSON as one line on standard output.

@@ -197,6 +197,26 @@ std::vector<purchases::Bounds> default_bounds() {
   return all;
 }
 
+search::ProofPlan quick_proofs(const runs::System& system, const search::Proving& how) {
+  using namespace purchases;  // NOLINT(google-build-using-namespace)
+  const auto one_buyer = [](std::string_view path, std::int64_t keys,
+                            std::set<std::string, std::less<>> also) {
+    return Bounds{1, 1, keys, std::string(path), std::move(also)};
+  };
+  const std::array all{one_buyer(kBank, lottery::kMaxPayAttempts, {}),
+                       one_buyer(kBank, 1, {std::string(kForgetfulBank)}),
+                       one_buyer(kBank, 1, {std::string(kPayouts)}),
+                       one_buyer(kProvider, 1, {std::string(kStaffRefunds)}),
+                       one_buyer(kProvider, 1, {std::string(kFailedRefunds)}),
+                       one_buyer(kProvider, 2, {}),
+                       one_buyer(kProvider, 1, {std::string(kPayouts)})};
+  search::ProofPlan plan;
+  for (std::size_t i = how.shard.index; i < all.size(); i += how.shard.count) {
+    plan.interleavings.push_back(search_of_orders(all.at(i), system, how, false));
+  }
+  return plan;
+}
+
 std::vector<std::string> events_left_out(const std::set<std::string>& kinds) {
   std::vector<std::string> types;
   boost::mp11::mp_for_each<lottery::CommandVariant>([&](const auto& command) {

@@ -14,6 +14,10 @@ namespace cli {
 // What `prove` searches when it is given no bounds.
 std::vector<purchases::Bounds> default_bounds();
 
+// Those for one buyer that find the most for their cost, the cheapest first. Ownership: `how` and
+// `system` outlive the result.
+search::ProofPlan quick_proofs(const runs::System& system, const search::Proving& how);
+
 // The commands of the ledger that are not among these kinds of events (purchases::kind_of()).
 std::vector<std::string> events_left_out(const std::set<std::string>& kinds);
 

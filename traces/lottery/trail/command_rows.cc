@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -69,14 +70,30 @@ class CommandRowMaker {
     made_.rows.emplace_back(row_of(std::move(line), event, kind)).is_change = is_change;
   }
 
-  // What the entry has changed of the subject's purchases, wallets and stock.
-  std::vector<std::string> changes_by(const Entry& entry) {
-    std::vector<std::string> changes;
+  // The last command of the entry that has changed this purchase or account. If the rules have not
+  // reported that, it is the entry's last command.
+  const Command* writer_of(const Entry& entry, const std::string& row) const {
+    for (const Command& command : std::views::reverse(entry.commands)) {
+      const auto writes = sources_.notes.writes.find({entry.index, position_of(command, entry)});
+      if (writes != sources_.notes.writes.end() && writes->second.contains(row)) {
+        return &command;
+      }
+    }
+    return &entry.commands.back();
+  }
+
+  // What each command of the entry has changed of the subject's purchases, wallets and stock. The
+  // rows are read after the whole entry.
+  std::vector<std::vector<std::string>> changes_by(const Entry& entry) {
+    std::vector<std::vector<std::string>> all(entry.commands.size());
+    const auto changes_of = [&](const std::string& row) -> std::vector<std::string>& {
+      return all.at(position_of(*writer_of(entry, row), entry));
+    };
     for (const story::PurchaseChange& it : sources_.story.purchases) {
       if (it.entry == entry.index && sources_.subject.references().contains(it.purchase)) {
         const std::string was = std::exchange(made_.states[it.purchase], it.state);
         if (!was.empty() && was != it.state) {
-          changes.push_back(fmt::format("{} is now {}", it.purchase, it.state));
+          changes_of(it.purchase).push_back(fmt::format("{} is now {}", it.purchase, it.state));
         }
       }
     }
@@ -91,17 +108,19 @@ class CommandRowMaker {
           (it.account.starts_with("WALLET[") && sources_.subject.has_user(it.account)) ||
           sources_.subject.has_stock(it.account);
       if (is_shown && free != was) {
-        changes.push_back(it.unit == "money"
-                              ? fmt::format("{} {}{} = {}", it.account, free > was ? "+" : "",
-                                            bank::money(free - was), bank::money(free))
-                              : fmt::format("{} free", free));
+        changes_of(it.account)
+            .push_back(it.unit == "money"
+                           ? fmt::format("{} {}{} = {}", it.account, free > was ? "+" : "",
+                                         bank::money(free - was), bank::money(free))
+                           : fmt::format("{} free", free));
       }
       const std::int64_t unsold = std::exchange(unsold_[it.account], it.posted);
       if (is_shown && it.unit != "money" && unsold != 0 && it.posted > unsold) {
-        changes.push_back(fmt::format("the unsold stock grows from {} to {}", unsold, it.posted));
+        changes_of(it.account)
+            .push_back(fmt::format("the unsold stock grows from {} to {}", unsold, it.posted));
       }
     }
-    return changes;
+    return all;
   }
 
   bool concerns(const Command& command) const {
@@ -121,32 +140,13 @@ class CommandRowMaker {
                                           sources_.subject.is_named_in(command.reply)));
   }
 
-  // The books are read after a whole entry, so its changes go with the last command that may have
-  // made them.
   void add_entry(const Entry& entry) {
-    const std::vector<std::string> changes = changes_by(entry);
-    std::vector<const Command*> shown;
-    const auto may_have_changed = [&](const Command& it) {
-      const std::string user = it.request.value("user", "");
-      const bool is_of_another_user = !user.empty() && !sources_.subject.has_user(user);
-      return !is_housekeeping(it) && !is_lease(it) && !is_of_another_user;
-    };
-    const bool lacks_cause =
-        !changes.empty() && std::ranges::none_of(entry.commands, [&](const Command& it) {
-          return concerns(it) && !is_lease(it);
-        });
+    const std::vector<std::vector<std::string>> changes = changes_by(entry);
     for (const Command& command : entry.commands) {
-      if (concerns(command) || is_accused(entry, command) ||
-          (lacks_cause && may_have_changed(command))) {
-        shown.push_back(&command);
+      const std::vector<std::string>& own = changes.at(position_of(command, entry));
+      if (!own.empty() || concerns(command) || is_accused(entry, command)) {
+        add_command(entry, command, own);
       }
-    }
-    const auto last_write = std::find_if(shown.rbegin(), shown.rend(), [&](const Command* it) {
-      return !is_lease(*it) && !it->is_refused();
-    });
-    for (const Command* const command : shown) {
-      const bool has_changes = command == (last_write == shown.rend() ? shown.back() : *last_write);
-      add_command(entry, *command, has_changes ? changes : std::vector<std::string>());
     }
   }
 

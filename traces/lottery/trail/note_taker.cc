@@ -55,6 +55,10 @@ void NoteTaker::on_tracepoint(simnet::Time at, const std::string& host,
     command_.emplace(began->entry, began->position);
   } else if (point.as<lottery::CommandEnded>() != nullptr) {
     command_.reset();
+  } else if (const auto* purchase = point.as<lottery::PurchaseChanged>(); purchase && command_) {
+    notes_.writes[*command_].emplace(purchase->purchase);
+  } else if (const auto* account = point.as<lottery::AccountChanged>(); account && command_) {
+    notes_.writes[*command_].emplace(account->account);
   } else if (const auto* archived = point.as<lottery::PurchaseArchived>()) {
     notes_.archived.push_back(
         {.at_us = traces::microseconds(at), .host = host, .name = std::string(archived->purchase)});

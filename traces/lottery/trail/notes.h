@@ -42,6 +42,8 @@ struct Notes {
   // Coverage probes: those of workers and desks, and those that a command has hit in the rules.
   std::vector<Mark> probes;
   std::map<CommandPlace, std::set<std::string>> branches;
+  std::map<CommandPlace, std::set<std::string>>
+      writes;  // the purchases and accounts that it changed
 };
 
 }  // namespace trail

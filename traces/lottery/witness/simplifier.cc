@@ -34,9 +34,9 @@ void add_smaller(std::vector<Json>& forms, const Json& whole, const Json::json_p
   }
 }
 
-// The simplest intent is to buy one ticket at once.
+// The simplest intent is to buy one ticket at once. A step of staff has no simpler form.
 std::vector<Json> forms_of_intent(const Json& intent) {
-  if (intent.size() == 1) {
+  if (intent.size() == 1 || !intent.contains("intent")) {
     return {};
   }
   std::vector<Json> forms(1, Json{{"intent", intent.at("intent")}});

@@ -23,6 +23,7 @@ constexpr int kLastRankOfFurtherSeeds = 2;
 constexpr std::uint64_t kSmallestRound = 4;
 constexpr std::uint64_t kLargestRound = 32;
 constexpr std::uint64_t kRunsPerRandomRun = 4;
+constexpr std::uint64_t kRunsPerCalmRun = 3;  // beside the aims of the first scenes
 // The first runs of each scene take its most promising aims, wherever they are. Afterwards, while
 // single faults at the provider wait, one run in eight takes any aims, and one in eight is random.
 constexpr std::uint64_t kFirstRunsOfAScene = 3;
@@ -64,8 +65,12 @@ Planner::Planner(std::span<const Targets> scenes, const Share& share)
     if (scenes[scene].is_random) {
       random_scenes_.push_back(scene);
     }
+    first_scenes_ += scenes[scene].is_first ? 1 : 0;
   }
-  std::ranges::stable_sort(paths_, {}, &Path::seed);
+  std::ranges::stable_sort(paths_, {}, [&](const Path& path) {
+    return std::pair(path.seed, !scenes[path.scene].is_first);
+  });
+  prefers_first_ = first_scenes_ > 0;
   calm_paths_ = paths_.size();
 }
 
@@ -140,16 +145,27 @@ bool Planner::is_single_at_provider(const Entry& entry) const {
          targets.services[entry.aim.site.callee].is_provider;
 }
 
+bool Planner::is_single_of_first(const Entry& entry) const {
+  return targets_of(entry.path).is_first && paths_[entry.path].depth == 0;
+}
+
 // It has no entries if no aims are left.
-Planner::Run Planner::next_run() {
+Planner::Run Planner::next_run(bool is_only_of_first) {
   Run run;
-  if (++aimed_runs_ > kFirstRunsOfAScene * scenes_.size() &&
-      aimed_runs_ % kRunsPerRunOfAnyAims != 0) {
-    run = next_run_at_provider();
-    prefers_provider_ = !run.entries.empty();
+  is_turn_of_first_ = first_scenes_ > 0 && (is_only_of_first || !is_turn_of_first_);
+  if (is_turn_of_first_) {
+    run = next_run_among(&Planner::is_single_of_first, first_turn_);
+    prefers_first_ = !run.entries.empty();
   }
-  if (run.entries.empty()) {
-    run = next_run_of_any_aims();
+  if (run.entries.empty() && !is_only_of_first) {
+    if (++aimed_runs_ > kFirstRunsOfAScene * scenes_.size() &&
+        aimed_runs_ % kRunsPerRunOfAnyAims != 0) {
+      run = next_run_among(&Planner::is_single_at_provider, provider_turn_);
+      prefers_provider_ = !run.entries.empty();
+    }
+    if (run.entries.empty()) {
+      run = next_run_of_any_aims();
+    }
   }
   for (const std::size_t index : run.entries) {
     if (const Entry& entry = entries_[index]; entry.kin != 0) {
@@ -161,21 +177,22 @@ Planner::Run Planner::next_run() {
 }
 
 // Of the next scene that has such aims left.
-Planner::Run Planner::next_run_at_provider() {
+Planner::Run Planner::next_run_among(bool (Planner::*is_wanted)(const Entry&) const,
+                                     std::size_t& turn) {
   std::set<std::size_t> scenes;
   for (const Entry& entry : entries_) {
-    if (entry.is_waiting() && is_single_at_provider(entry)) {
+    if (entry.is_waiting() && (this->*is_wanted)(entry)) {
       scenes.insert(paths_[entry.path].scene);
     }
   }
   if (scenes.empty()) {
     return {};
   }
-  const auto next = scenes.lower_bound(provider_turn_);
+  const auto next = scenes.lower_bound(turn);
   const std::size_t scene = next == scenes.end() ? *scenes.begin() : *next;
-  provider_turn_ = scene + 1;
+  turn = scene + 1;
   std::vector<std::size_t> order = by_rank(scene);
-  std::erase_if(order, [this](std::size_t i) { return !is_single_at_provider(entries_[i]); });
+  std::erase_if(order, [&](std::size_t i) { return !(this->*is_wanted)(entries_[i]); });
   return pack(order);
 }
 
@@ -230,24 +247,30 @@ void Planner::add_random_runs(std::uint64_t count) {
   }
 }
 
+// Another seed is of no use to a project whose first run shows no site. A scene gets its aims only
+// after these runs, so that all shards know the same when they deal the aims.
+void Planner::add_calm_runs(std::uint64_t most) {
+  const std::size_t end = calm_runs_ < first_scenes_    ? first_scenes_
+                          : calm_runs_ < scenes_.size() ? scenes_.size()
+                          : sites_ > 0                  ? calm_paths_
+                                                        : 0;
+  while (calm_runs_ < end && round_.size() < most) {
+    round_.push_back({.path = calm_runs_++, .entries = {}, .plan = {}});
+  }
+}
+
 std::vector<Planned> Planner::next_round() {
   round_.clear();
   const std::uint64_t size = std::min(std::clamp(planned_runs_ / 2, kSmallestRound, kLargestRound),
                                       share_.most_runs - planned_runs_);
-  // Another seed is of no use to a project whose first run shows no site. These runs are a round of
-  // their own, so that all shards know the same when they deal the aims.
-  const std::uint64_t calm_runs = planned_runs_ < scenes_.size() ? scenes_.size()
-                                  : sites_ > 0                   ? calm_paths_
-                                                                 : 0;
-  for (std::uint64_t path = planned_runs_; path < calm_runs && round_.size() < size; ++path) {
-    round_.push_back({.path = path, .entries = {}, .plan = {}});
-  }
+  const bool knows_first = first_scenes_ > 0 && calm_runs_ >= first_scenes_;
+  add_calm_runs(knows_first ? (size + kRunsPerCalmRun - 1) / kRunsPerCalmRun : size);
   const bool is_calm = !round_.empty();
   const std::uint64_t runs_per_random_run =
       prefers_provider_ ? kRunsPerRunOfAnyAims : kRunsPerRandomRun;
-  const std::uint64_t random = random_scenes_.empty() ? 0 : size / runs_per_random_run;
-  while (!is_calm && round_.size() + random < size) {
-    Run run = next_run();
+  const std::uint64_t random = random_scenes_.empty() || is_calm ? 0 : size / runs_per_random_run;
+  while ((!is_calm || knows_first) && round_.size() + random < size) {
+    Run run = next_run(is_calm);
     if (run.entries.empty()) {
       break;
     }
@@ -266,14 +289,28 @@ std::vector<Planned> Planner::next_round() {
   return runs;
 }
 
-void Planner::learn(std::size_t run, const std::optional<Seen>& seen) {
+std::optional<Seen> Planner::learn(std::size_t run, std::optional<Seen> seen) {
   ++runs_;
   const Run& made = round_.at(run);
-  if (seen && !targets_of(made.path).is_random) {
+  if (!seen) {
+    return seen;
+  }
+  instructive_.clear();
+  const bool is_random = targets_of(made.path).is_random;
+  if (!is_random) {
     learn_of_aims(made, *seen);
     learn_of_races(made, *seen);
     learn_of_sites(made, *seen);
   }
+  // Races and the like refer to sites by their indices, and only a run without faults has them.
+  if (is_random || !made.plan.faults.empty()) {
+    std::erase_if(seen->sites,
+                  [this](const SeenSite& it) { return !instructive_.contains(it.site); });
+    seen = Seen{.sites = std::move(seen->sites),
+                .struck_us = std::move(seen->struck_us),
+                .outcomes = std::move(seen->outcomes)};
+  }
+  return seen;
 }
 
 // Another aim of the run may have kept the call from being made. So the aim is tried before all
@@ -313,7 +350,11 @@ void Planner::learn_of_aims(const Run& run, const Seen& seen) {
     shared_ += is_shared ? 1 : 0;
     if (const auto site = std::ranges::find(seen.sites, aim.site, &SeenSite::site);
         site != seen.sites.end()) {
-      add(aims_after(aim, *site, targets_of(run.path)), run.path, 0);
+      std::vector<Aim> longer = aims_after(aim, *site, targets_of(run.path));
+      if (!longer.empty()) {
+        instructive_.insert(site->site);
+      }
+      add(std::move(longer), run.path, 0);
     }
   }
 }
@@ -332,6 +373,7 @@ void Planner::learn_of_sites(const Run& run, const Seen& seen) {
       continue;
     }
     if (!known.contains(without_serving(site.site)) && depth <= kDeepest) {
+      instructive_.insert(site.site);
       note_cause_of(site, run, seen);
       std::vector<Aim> aims = aims_at(site, targets);
       operations.insert(without_serving(site.site));

@@ -20,6 +20,8 @@
 // scene that has been given it already, so different scenes begin with different aims. Scenes with
 // random faults get new seeds instead of aims, as long as the others have aims left. Once each has
 // had a few runs, most runs go to the single faults at the provider, until all of these are tried.
+// The first scenes (Targets::is_first) get their aims while the others have their runs without
+// faults, and then every second run, until each of their single faults is tried.
 #pragma once
 
 #include <cstdint>
@@ -58,9 +60,11 @@ class Planner {
   // Runs that may be made at the same time. Empty: the search is over.
   std::vector<Planned> next_round();
   // Call it for the runs of that round, in their order. `seen`: null if the run has died.
-  void learn(std::size_t run, const std::optional<Seen>& seen);
-  // Whether most runs now go to the single faults at the provider.
-  bool prefers_provider() const { return prefers_provider_; }
+  // Returns the part of `seen` that has taught it something. In its place, that leads to the same
+  // plans.
+  std::optional<Seen> learn(std::size_t run, std::optional<Seen> seen);
+  // Whether a list of single faults has priority: those of the first scenes, or at the provider.
+  bool has_priority_list() const { return prefers_first_ || prefers_provider_; }
   Coverage coverage() const;
   Coverage counts() const;  // without `left`
 
@@ -111,8 +115,10 @@ class Planner {
   // `scene`: null for all.
   std::vector<std::size_t> by_rank(std::optional<std::size_t> scene) const;
   bool is_single_at_provider(const Entry& entry) const;
-  Run next_run();
-  Run next_run_at_provider();
+  bool is_single_of_first(const Entry& entry) const;
+  void add_calm_runs(std::uint64_t most);
+  Run next_run(bool is_only_of_first);
+  Run next_run_among(bool (Planner::*is_wanted)(const Entry&) const, std::size_t& turn);
   Run next_run_of_any_aims();
   Run pack(const std::vector<std::size_t>& order);
   Run run_alone(const std::vector<std::size_t>& order);
@@ -134,6 +140,8 @@ class Planner {
   const Share share_;
   std::vector<Path> paths_;  // those without faults come first
   std::size_t calm_paths_ = 0;
+  std::size_t first_scenes_ = 0;  // their paths begin `paths_`
+  std::size_t calm_runs_ = 0;     // that were planned
   std::vector<std::size_t> random_scenes_;
   std::uint64_t random_runs_ = 0;  // beyond those of the first paths
   std::vector<Entry> entries_;
@@ -141,7 +149,11 @@ class Planner {
   std::map<std::string, std::size_t> kinships_;  // indices in `uses_`
   std::vector<int> uses_{0};       // how often such aims were planned; the first stays 0
   std::size_t turn_ = 0;           // the scene that gets the next run
-  std::size_t provider_turn_ = 0;  // the same, for a run of next_run_at_provider()
+  std::size_t provider_turn_ = 0;  // the same, for a run at the provider
+  std::size_t first_turn_ = 0;     // the same, among the first scenes
+  bool is_turn_of_first_ = false;
+  bool prefers_first_ = false;
+  std::set<Site> instructive_;  // the sites of the latest run that have added aims
   std::uint64_t aimed_runs_ = 0;
   bool prefers_provider_ = false;
   std::set<std::string> races_;     // in words

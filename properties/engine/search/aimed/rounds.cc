@@ -14,6 +14,7 @@ AimedRounds::AimedRounds(const Aiming& aiming, Options options)
 
 void AimedRounds::begin_round() {
   round_.clear();
+  complete_.clear();
   learned_ = 0;
   for (aim::Planned& run : planner_.next_round()) {
     const aim::Targets& targets = aiming_.scenes[run.scene];
@@ -67,7 +68,11 @@ std::size_t AimedRounds::index_of(const Task& task) const {
 
 bool AimedRounds::learn(const runs::Run& run) {
   const std::optional<Result>& result = run.done.first.result;
-  std::optional<aim::Seen>& seen = ended_[index_of(run.done.first.task)] = run.seen;
+  const std::size_t index = index_of(run.done.first.task);
+  if (run.done.complete()) {
+    complete_.insert(index);
+  }
+  std::optional<aim::Seen>& seen = ended_[index] = run.seen;
   if (seen && result && traces::is_unevaluated(result->blind_spots)) {  // it has tried nothing
     std::ranges::fill(seen->outcomes, faults::Outcome::never_struck);
   }
@@ -77,13 +82,20 @@ bool AimedRounds::learn(const runs::Run& run) {
 
 void AimedRounds::learn_in_order() {
   for (; ended_.contains(learned_); ++learned_) {
-    planner_.learn(learned_, ended_.extract(learned_).mapped());
+    teach(learned_, std::move(ended_.extract(learned_).mapped()));
+  }
+}
+
+void AimedRounds::teach(std::size_t index, std::optional<aim::Seen> seen) {
+  const std::optional<aim::Seen> instructive = planner_.learn(index, std::move(seen));
+  if (options_.remember && complete_.contains(index)) {
+    options_.remember(round_[index], instructive ? to_text(*instructive) : "");
   }
 }
 
 aim::Coverage AimedRounds::finish() {
   for (const auto& [index, seen] : std::exchange(ended_, {})) {
-    planner_.learn(index, seen);
+    teach(index, seen);
   }
   return planner_.coverage();
 }

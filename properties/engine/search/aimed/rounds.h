@@ -11,7 +11,6 @@
 
 namespace fuzz {
 
-// It is in this namespace because the released Fuzzer names it.
 class AimedRounds final : public search::Search {
  public:
   struct Options {
@@ -20,6 +19,8 @@ class AimedRounds final : public search::Search {
     // What an earlier campaign has stored of this run, as aim::to_text() wrote it. Such a run is
     // not made again, so a campaign goes on where the last one has ended. May be empty.
     std::function<std::string(const Task&)> recall = {};
+    // Stores that text, once the planner has learned from the run. May be empty.
+    std::function<void(const Task&, const std::string& seen)> remember = {};
   };
 
   // Ownership: `aiming` outlives it.
@@ -32,7 +33,7 @@ class AimedRounds final : public search::Search {
   std::optional<Task> next_task();
   bool is_over() const { return is_over_; }
 
-  bool prefers_provider() const { return planner_.prefers_provider(); }
+  bool has_priority_list() const { return planner_.has_priority_list(); }
   aim::Coverage counts() const { return planner_.counts(); }
   // Also learns from the runs that have ended before an earlier one. Call it last.
   aim::Coverage finish();
@@ -42,6 +43,7 @@ class AimedRounds final : public search::Search {
  private:
   void begin_round();
   void learn_in_order();
+  void teach(std::size_t index, std::optional<aim::Seen> seen);
   std::size_t index_of(const Task& task) const;
 
   const Aiming& aiming_;
@@ -52,6 +54,7 @@ class AimedRounds final : public search::Search {
   std::set<std::pair<std::size_t, std::uint64_t>> skipped_;
   std::vector<Task> round_;
   std::deque<std::size_t> waiting_;  // indices in the round
+  std::set<std::size_t> complete_;   // those that were made now, and need not be made again
   std::size_t learned_ = 0;          // the planner knows so many runs of the round
   std::map<std::size_t, std::optional<aim::Seen>> ended_;  // later ones
 };
