@@ -60,6 +60,10 @@ void Bank::misbehave(Trouble trouble, Duration duration) {
   }
 }
 
+std::map<std::string, std::int64_t> Bank::charges_by_purchase() const {
+  return session_->records().charges_by_purchase();
+}
+
 std::vector<std::int64_t> Bank::charges_of(const Buyer& buyer) const {
   return session_->records().amounts_of(buyer.name, "charge");
 }

@@ -17,6 +17,8 @@ namespace driver {
 namespace {
 
 constexpr unsigned kHangsAfter_s = 20;  // of CPU time; a case takes less than a tenth of a second
+// At most. Otherwise a lottery that sells nothing would pass.
+constexpr std::int64_t kCasesPerChargeOrFault = 3;
 
 struct CaseResult {
   std::string failures;  // empty: it has passed
@@ -44,7 +46,7 @@ class Checker {
   CaseResult run(const Sequence& sequence, bool prints) const {
     using Reporter = testing::ScopedFakeTestPartResultReporter;
     testing::TestPartResultArray failures;
-    const Reporter reporter(Reporter::INTERCEPT_ALL_THREADS, &failures);
+    const Reporter reporter(Reporter::INTERCEPT_ONLY_CURRENT_THREAD, &failures);
     const auto print = [](const std::string& statement) {
       std::cout << "  " << statement << '\n' << std::flush;
     };
@@ -121,7 +123,10 @@ void check_sequences(int cases, const std::vector<Command>& commands,
   progress.clear();
   if (!smallest) {
     EXPECT_EQ(searched.failure, "");
-    std::cout << "Passed: " << summary() << '\n';
+    const bool has_tested = std::min(totals.charges, totals.faults) * kCasesPerChargeOrFault >=
+                            static_cast<std::int64_t>(passed);
+    EXPECT_TRUE(has_tested) << "Too few cards were charged, or too few faults took effect";
+    std::cout << (has_tested ? "Passed: " : "Inconclusive: ") << summary() << '\n';
     return;
   }
   std::cout << fmt::format(

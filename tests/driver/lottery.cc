@@ -102,6 +102,10 @@ Buyer& Lottery::add_buyer() {
 
 std::int64_t Lottery::tickets_sold() const { return session_->records().tickets_of({}); }
 
+std::map<std::string, std::int64_t> Lottery::tickets_sold_by_draw() const {
+  return session_->records().tickets_by_draw();
+}
+
 Host Lottery::leader() const {
   return {.name = session_->records().leader(), .code = "lottery.leader()"};
 }

@@ -21,6 +21,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -43,11 +44,11 @@ struct Options {
   bool provider = false;  // payments go through the payment provider, and not the built-in bank
   Game game = Game::special;
   std::int64_t draws = 1;
-  std::int64_t sale_s =
-      60;  // from the start to the close of the first draw, and on to that of the next
+  // From the start to the close of the first draw, and on to that of the next.
+  std::int64_t sale_s = 300;
   std::int64_t replicas = 3;  // of the ledger
-  std::int64_t bank_keys_kept_s =
-      0;                  // how long the built-in bank keeps idempotency keys; 0: for ever
+  // How long the built-in bank keeps idempotency keys; 0: for ever.
+  std::int64_t bank_keys_kept_s = 0;
   bool archive = false;   // what is over moves to the archive after a second
   std::int64_t seed = 1;  // decides latencies, keys and the winning numbers
 };
@@ -77,10 +78,9 @@ enum class Pay : std::uint8_t {
   declined_card,
   balance,      // and by card if the balance is too small
   impatiently,  // by card, but cancels if the first response has no outcome
-  on_page,  // of the provider, where the seed decides how long that takes; without a provider, by
-            // card
-  cancel,   // gives the reserved tickets back
-  never,    // lets the reservation expire
+  on_page,      // of the provider, if there is one; the seed decides how long that takes
+  cancel,       // gives the reserved tickets back
+  never,        // lets the reservation expire
 };
 BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, impatiently, on_page, cancel, never)
 
@@ -170,6 +170,8 @@ class Bank : public Host {
   std::vector<std::int64_t> charges_of(const Buyer& buyer) const;
   std::vector<std::int64_t> refunds_of(const Buyer& buyer) const;
   std::vector<std::int64_t> payouts_of(const Buyer& buyer) const;
+  // How many of those charges each purchase has.
+  std::map<std::string, std::int64_t> charges_by_purchase() const;
 
  private:
   Session* session_;
@@ -193,6 +195,7 @@ class Lottery {
   Staff& staff() { return staff_; }
   Bank& bank() { return bank_; }
   std::int64_t tickets_sold() const;  // in all draws
+  std::map<std::string, std::int64_t> tickets_sold_by_draw() const;
 
   Host leader() const;         // of the ledger: the replica that was elected last
   Host follower() const;       // with one replica, the leader

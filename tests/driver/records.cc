@@ -52,6 +52,24 @@ std::int64_t Records::tickets_of(std::string_view user) const {
   return tickets;
 }
 
+std::map<std::string, std::int64_t> Records::tickets_by_draw() const {
+  std::map<std::string, std::int64_t> tickets;
+  for (const auto& [id, row] : purchases_) {
+    tickets[row.draw] += row.state == "CONFIRMED" ? row.count : 0;
+  }
+  return tickets;
+}
+
+std::map<std::string, std::int64_t> Records::charges_by_purchase() const {
+  std::map<std::string, std::int64_t> charges;
+  for (const auto& [place, row] : journal_) {
+    if (row.kind == "charge" && row.again == 0) {
+      ++charges[row.reference];
+    }
+  }
+  return charges;
+}
+
 std::int64_t Records::balance_of(const std::string& user) const {
   std::int64_t balance = 0;
   for (const std::string& id :

@@ -25,6 +25,8 @@ class Records final : public properties::Watcher {
   // An empty `user` stands for all.
   std::int64_t tickets_of(std::string_view user) const;
   std::int64_t balance_of(const std::string& user) const;
+  std::map<std::string, std::int64_t> tickets_by_draw() const;
+  std::map<std::string, std::int64_t> charges_by_purchase() const;
   // `kind`: as in the journal, such as "charge".
   std::vector<std::int64_t> amounts_of(std::string_view user, std::string_view kind) const;
 

@@ -49,8 +49,8 @@ TEST_F(Driver, KnowsEachCallOfBothPaths) {
     for (int call = 0; call <= static_cast<int>(Call::withdraw); ++call) {
       lottery.drop_next_response(static_cast<Call>(call));
     }
-    ada.buy(1);
     ada.buy(1, Pay::balance);
+    ada.buy(1);
     ada.withdraw(1);
     lottery.run_until_idle();
     lottery.delay_next_request(Call::charge, 3s);
@@ -114,6 +114,7 @@ TEST_F(Driver, SavesATraceThatMakesTheSameMoneyMove) {
     ada.withdraw(700);
     lottery.finish();
     EXPECT_EQ(lottery.faults_injected(), 2);
+    EXPECT_EQ(lottery.bank().payouts_of(ada), std::vector<std::int64_t>{700});
     lottery.save_trace();
   }
   const auto system = cli::lottery_system("drawproof");
@@ -121,7 +122,7 @@ TEST_F(Driver, SavesATraceThatMakesTheSameMoneyMove) {
       system->read("findings/tests/Driver.SavesATraceThatMakesTheSameMoneyMove.json");
   const runs::Played played = system->play({.trace = trace});
   EXPECT_EQ(played.trace.verdict.digest, trace.verdict.digest);
-  EXPECT_EQ(played.counted.faults.size(), 2);
+  EXPECT_EQ(played.counted.struck.size(), 2);
   EXPECT_GT(played.counted.probes.at("command.record_payout"), 0);
 }
 

@@ -37,10 +37,14 @@ const std::vector<Command> kCommands{
 
 // All other properties are checked in the background.
 void expect_promises(Lottery& lottery) {
-  EXPECT_LE(lottery.tickets_sold(), lottery.options().tickets * lottery.options().draws)
-      << "oversold";
+  for (const auto& [draw, sold] : lottery.tickets_sold_by_draw()) {
+    EXPECT_LE(sold, lottery.options().tickets) << draw << " is oversold";
+  }
+  for (const auto& [purchase, charges] : lottery.bank().charges_by_purchase()) {
+    EXPECT_EQ(charges, 1) << purchase << " is charged twice";
+  }
   for (const Buyer& buyer : lottery.buyers()) {
-    EXPECT_LE(lottery.bank().charges_of(buyer).size(), buyer.orders()) << "charged twice";
+    EXPECT_LE(lottery.bank().charges_of(buyer).size(), buyer.orders()) << "a duplicate is charged";
   }
 }
 

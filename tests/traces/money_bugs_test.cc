@@ -1,8 +1,10 @@
 // What the commands show of planted bugs that release 0.5.0 missed or explained badly.
 #include <gtest/gtest.h>
+#include <fstream>
 
 #include <filesystem>
 #include <regex>
+#include <sstream>
 
 #include "faults/input.h"
 #include "tests/support/directories.h"
@@ -92,6 +94,22 @@ TEST_F(MoneyBugs, TheDefaultCampaignBeginsWithProofsAndReportsTheirCounterexampl
   EXPECT_TRUE(
       matches(run_with("M80", {"campaign", "show", "campaign.db"}).out, "no-double-charge"));
   EXPECT_EQ(run_with("M80", {"report", "campaign.db", "-o", "report.html"}).err, "");
+
+  // A campaign that is too short for the proofs tries their counterexample again.
+  const std::vector<std::string> one_run{"fuzz", "--runs", "1", "--seed-base", "1"};
+  const Ended again = run_with("M80", one_run);
+  EXPECT_EQ(again.code, 1);
+  EXPECT_NE(again.out.find("counterexample: " + file), std::string::npos) << again.out;
+  const auto without_bug = [&](const std::vector<std::string>& arguments) {
+    return run_program(support::build_directory() + "/drawproof", arguments, 0, {},
+                       {.folder = folder.path(), .temporary = ""});
+  };
+  EXPECT_EQ(without_bug(one_run).code, 0);
+  const Ended report = without_bug({"report", "campaign.db", "-o", "report.html"});
+  EXPECT_EQ(report.code, 0) << report.out << report.err;
+  std::ostringstream page;
+  page << std::ifstream(folder.file("report.html")).rdbuf();
+  EXPECT_NE(page.str().find("the path of its counterexample passes now"), std::string::npos);
 }
 
 }  // namespace

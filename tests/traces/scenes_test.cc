@@ -74,6 +74,8 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"payout_pause", {"client.won"}},
       {"payout_clock", {"desk.payout_may_be_on_its_way"}},
       {"first_payments", {"saga.sold_out"}},
+      {"wallet_bank", {"provider_lane.refunded_to_the_balance"}},
+      {"wallet_provider", {"provider_lane.refunded_to_the_balance"}},
       {"old_records_bank", {}},
       {"old_records_provider", {}}};
   EXPECT_EQ(cli::shipped_scenes().size(), probes.size());
@@ -88,6 +90,14 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       EXPECT_EQ(report.cost.log_entries, 0U) << name;
     }
   }
+}
+
+TEST(Scenes, StaffReturnAPayoutInDoubtAlsoWhereTheyFollowAScript) {
+  const faults::Plan plan =
+      plan_of("wallet_provider", "POST /v1/transfers", "do nothing, and store a 500");
+  const properties::Report report = play_scene("wallet_provider", plan).report;
+  EXPECT_EQ(report.verdict, properties::Verdict::holds);
+  EXPECT_GT(report.probes.at("cashier.outcome_unknown"), 0U);
 }
 
 TEST(Scenes, EachHoldsInEachLastingState) {

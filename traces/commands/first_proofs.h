@@ -9,8 +9,12 @@ namespace commands {
 // The fuzz::Cause::place of a counterexample. Its file is no trace, and its diagnostics explain it.
 inline constexpr const char* kPlaceOfProofs = "prove";
 
-// Only an aimed campaign of the default scenarios has them, and they get a quarter of its time at
-// most. They end at the first counterexample, which becomes a finding.
+// A campaign of the default scenarios tries the counterexamples in its folder of findings again. If
+// it is aimed and has a time limit, the proofs follow, for a quarter of that time at most. The
+// first failure becomes a finding, and ends them.
 void prove_first(const Chosen& chosen, const FuzzOptions& options, fuzz::Fuzzer& fuzzer);
+
+// Whether this program passes on the path of a counterexample.
+bool passes_on_path(const std::string& file);
 
 }  // namespace commands

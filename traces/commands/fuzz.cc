@@ -309,12 +309,10 @@ int run_fuzz(const Chosen& chosen, FuzzOptions& options) {
     ids.insert(id);
   }
   fuzz::Overview overview = fuzz::overview(file->database(), &ids);
-  evidence.aimed = overview.evidence.aimed;  // of all shards in the database
-  if (evidence.aimed && totals.aimed && totals.aimed->left.size() > evidence.aimed->left.size()) {
-    aim::Coverage whole = *evidence.aimed;
-    whole.left = totals.aimed->left;
-    evidence.aimed = std::make_shared<aim::Coverage>(std::move(whole));
-  }
+  // The database has the sums of all its shards, but only the first of their untried faults.
+  const bool is_only_shard = overview.evidence.aimed && totals.aimed &&
+                             overview.evidence.aimed->aims == totals.aimed->aims;
+  evidence.aimed = is_only_shard ? totals.aimed : overview.evidence.aimed;
   overview.evidence = evidence;  // the database may have that of other projects too
   teller.summary(totals, terminal::monotonic_us() - started_us, spent_s, terminal::interrupted());
   shrink_findings(options, overview);

@@ -59,6 +59,7 @@ class Review {
   }
 
   void add_failing(fuzz::Examined examined) { failing_.push_back(std::move(examined)); }
+  void add_lost(fuzz::Examined examined) { lost_.push_back(std::move(examined)); }
   void add_holding(fuzz::Examined examined) {
     KnownFinding known{std::move(examined), KnownFinding::Now::holds};
     const std::string file = best_trace(known.examined.finding);
@@ -212,12 +213,18 @@ Explanations review_database(const runs::System& system, const KnownFindings& kn
     const bool dies = (kind == fuzz::Kind::crashed || kind == fuzz::Kind::hung) && !holds &&
                       Review::is_there(best_trace(finding));
     const bool is_own = finding.build == build;
+    const bool is_path = finding.cause.place == kPlaceOfProofs && Review::is_there(finding.trace);
+    if (is_path && passes_on_path(finding.trace)) {  // another path may still fail
+      finding.retried = "the path of its counterexample passes now";
+      review.add_lost(std::move(examined));
+      continue;
+    }
     // One run cannot show that two differ, and this one had more time than that of the campaign.
     if (holds && kind != fuzz::Kind::non_determinism && !(is_own && kind == fuzz::Kind::hung)) {
       review.add_holding(std::move(examined));
       continue;
     }
-    if (is_own || dies || review.says(finding, "causes")) {
+    if (is_own || dies || is_path || review.says(finding, "causes")) {
       finding.status = ran_last && !before.contains(finding.id) ? fuzz::Status::is_new
                                                                 : fuzz::Status::still_failing;
     }

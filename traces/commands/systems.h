@@ -51,6 +51,8 @@ struct Chosen {
   // For `fuzz`: the proofs that take about a second each. May be empty.
   std::function<search::ProofPlan(const runs::System&, const search::Proving&)> plan_quick_proofs =
       {};
+  // Tries a counterexample of those again. Errors: faults::InputError for any other file.
+  std::function<search::Proof(const std::string& file)> follow_path = {};
 };
 using Choose = std::function<Chosen(const Clues&)>;
 

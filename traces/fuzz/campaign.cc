@@ -1,12 +1,9 @@
 #include "traces/fuzz/campaign.h"
 
+#include "traces/fuzz/compressed.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
 #include "traces/fuzz/rows.h"
-
-#include <zlib.h>
-#include <algorithm>
-#include <cstdlib>
 
 namespace fuzz {
 namespace {
@@ -23,28 +20,6 @@ std::string text_of(const Counts& counts) { return Json(counts).dump(); }
 
 std::string text_of(const std::optional<std::uint64_t>& digest) {
   return digest ? traces::hex(*digest) : std::string();
-}
-
-// The length in decimal, a space, and a stream of zlib. The empty text stays empty.
-std::string compressed(const std::string& text) {
-  uLongf size = compressBound(text.size());
-  std::string bytes(size, '\0');
-  const int code = compress(reinterpret_cast<Bytef*>(bytes.data()), &size,
-                            reinterpret_cast<const Bytef*>(text.data()), text.size());
-  return text.empty() || code != Z_OK ? ""
-                                      : std::to_string(text.size()) + " " + bytes.substr(0, size);
-}
-
-// Empty if the bytes are damaged; the run is then made again.
-std::string uncompressed(const std::string& bytes) {
-  constexpr uLongf kLargest = 64 << 20;
-  const std::size_t start = bytes.find(' ') + 1;
-  uLongf size = std::min<uLongf>(std::strtoul(bytes.c_str(), nullptr, 10), kLargest);
-  std::string text(size, '\0');
-  const int code =
-      uncompress(reinterpret_cast<Bytef*>(text.data()), &size,
-                 reinterpret_cast<const Bytef*>(bytes.data() + start), bytes.size() - start);
-  return code == Z_OK ? text : "";
 }
 
 }  // namespace
@@ -151,8 +126,6 @@ Campaign::Searched Campaign::begin_search(const std::string& mode) {
   begin();
   note_search(database_, search_, mode, 0, 0);
   drop_old_corpora(database_, build_);
-  // The aimed runs of other builds are only counted.
-  database_.run("UPDATE aimed_runs SET seen = '' WHERE build <> ?1 AND length(seen) > 0", build_);
   commit();
   Searched searched{{}, {}, time_searched_us(database_, build_)};
   std::multimap<std::size_t, Task, std::greater<>> by_rank;  // so that the scenarios take turns
@@ -192,8 +165,12 @@ void Campaign::save_search(const std::string& mode, std::vector<Corpus>& corpora
   }
 }
 
+// Those of other builds are only counted.
 void Campaign::add_aimed_run(const Task& task, const std::string& seen) {
   begin();
+  if (!std::exchange(has_aimed_run_, true)) {
+    database_.run("UPDATE aimed_runs SET seen = '' WHERE build <> ?1 AND length(seen) > 0", build_);
+  }
   database_.run("INSERT OR REPLACE INTO aimed_runs VALUES (?1, ?2, ?3, ?4, CAST(?5 AS BLOB))",
                 build_, scenarios_[task.scenario], task.seed, branch_text(task.branch),
                 compressed(seen));

@@ -111,6 +111,7 @@ class Campaign {
   std::optional<sqlite::Transaction> pending_;
   std::set<std::string> outdated_;
   SearchKey search_;
+  bool has_aimed_run_ = false;
 };
 
 // The newest campaign in the database, which --resume continues.

@@ -4,11 +4,13 @@
 #include <array>
 #include <list>
 
+#include "properties/engine/observed/coverage.h"
+#include "properties/engine/runs/quota_names.h"
 #include "system/input/exit_code.h"
+#include "system/rpc/parse.h"
+#include "traces/fuzz/compressed.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
-#include "properties/engine/runs/quota_names.h"
-#include "properties/engine/observed/coverage.h"
 
 namespace fuzz {
 namespace {
@@ -195,17 +197,27 @@ std::shared_ptr<const aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
   if (!has_table(database, "aimed_runs")) {
     return nullptr;
   }
-  sqlite::Query rows = database.query(
-      "WITH stored AS (SELECT seen FROM aimed_runs WHERE json_valid(seen)) SELECT "
-      "(SELECT count(*) FROM (SELECT DISTINCT value ->> 'caller', value ->> 'callee', value ->> "
-      "'operation', value ->> 'serving' FROM stored, json_each(seen, '$.sites'))), "
-      "(SELECT count(*) FROM stored, json_each(seen, '$.struck_us') WHERE value >= 0), "
-      "(SELECT count(*) FROM stored)");
-  if (!rows.step() || rows.natural(1) == 0) {
-    return nullptr;
+  aim::Coverage coverage;
+  std::set<std::string> sites;
+  for (sqlite::Query rows = database.query("SELECT seen FROM aimed_runs"); rows.step();) {
+    const faults::Json seen = rpc::try_parse(uncompressed(rows.text(0)));
+    if (!seen.is_object()) {
+      continue;
+    }
+    ++coverage.runs;
+    for (const faults::Json& site : seen.value("sites", faults::Json::array())) {
+      std::string name;
+      for (const char* const part : {"caller", "callee", "operation", "serving"}) {
+        name += site.value(part, faults::Json()).dump();
+      }
+      sites.insert(name);
+    }
+    for (const faults::Json& struck_us : seen.value("struck_us", faults::Json::array())) {
+      coverage.tried += struck_us >= 0 ? 1 : 0;
+    }
   }
-  return std::make_shared<aim::Coverage>(
-      aim::Coverage{.sites = rows.natural(0), .tried = rows.natural(1), .runs = rows.natural(2)});
+  coverage.sites = sites.size();
+  return coverage.tried == 0 ? nullptr : std::make_shared<aim::Coverage>(coverage);
 }
 
 }  // namespace

@@ -39,8 +39,9 @@ std::string rows_of(const Coverage& coverage) {
 std::string words_of_untried(const Coverage& coverage) {
   std::vector<std::string> parts;
   if (const std::uint64_t left = coverage.untried(); left > 0) {
-    parts.push_back(fmt::format("{} aimed fault{} not tried (--json has the list)", left,
-                                left == 1 ? " was" : "s were"));
+    parts.push_back(fmt::format("{} aimed fault{} not tried (--json has {})", left,
+                                left == 1 ? " was" : "s were",
+                                coverage.left.size() < left ? "the next ones" : "the list"));
   }
   if (coverage.shared > 0) {
     parts.push_back(fmt::format("{} shared a run with other faults, which can hide a failure",

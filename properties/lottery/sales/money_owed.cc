@@ -3,9 +3,10 @@
 // balance.
 //
 // Oracle: statements.h, against the accounts of the final ledger database. Blind: errors that
-// cancel out for one user; staff who take back less than they should after a dispute. An audit is
-// not checked, because its log may lack the beginning. If a crash has lost the ledger's response to
-// a command, that of the reference counts.
+// cancel out for one user; staff who take back less than they should after a dispute; a request of
+// staff that is wrong before it reaches the log. An audit is not checked, because its log may lack
+// the beginning. If a crash has lost the ledger's response to a command, that of the reference
+// counts.
 #include <map>
 #include <set>
 #include <string>

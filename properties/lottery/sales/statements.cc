@@ -121,8 +121,8 @@ std::map<std::string, Statement> Statements::of_users(store::Database& results) 
   for (const auto& [purchase, order] : orders_) {
     const CardTotal& card = cards[purchase];
     const std::int64_t cost = tickets[purchase] * order.ticket_price;
-    // A dispute takes the place of a refund that is due. One that follows a failed refund is the
-    // operator's loss.
+    // A dispute takes the place of a refund that is due. But a failed refund goes to the balance,
+    // and staff then decide on the dispute, whichever came first.
     const std::int64_t returned =
         card.has_failed_refund
             ? 0

@@ -141,7 +141,13 @@ LedgerOptions ledger_options(const Deployment& deployment, const Site& site) {
 
 OperatorOptions operator_options(const Deployment& deployment) {
   OperatorOptions options{ledger_members(deployment.sites), {}};
-  if (deployment.has_scripted_staff) {
+  if (deployment.payments) {
+    for (const env::Endpoint& app : http_endpoints(deployment.sites, Role::app)) {
+      options.desks.push_back({app.host, kDeskPort});
+    }
+  }
+  options.is_beside_script = deployment.has_scripted_staff;
+  if (options.is_beside_script) {
     return options;
   }
   for (const OpenDraw& draw : deployment.ledger.initial_draws) {
@@ -150,11 +156,6 @@ OperatorOptions operator_options(const Deployment& deployment) {
   options.apps = http_endpoints(deployment.sites, Role::app);
   options.watched = deployment.watched;
   options.payments = deployment.payments;
-  if (deployment.payments) {
-    for (const env::Endpoint& app : http_endpoints(deployment.sites, Role::app)) {
-      options.desks.push_back({app.host, kDeskPort});
-    }
-  }
   options.banks = http_endpoints(deployment.sites, Role::bank);
   return options;
 }

@@ -48,7 +48,7 @@ struct Deployment {
   // Whether a new ledger first asks bank, auditor and provider for records of an earlier one,
   // and a bank that has lost rows of its journal ends.
   bool guards_bootstrap = false;
-  bool has_scripted_staff = false;  // so the simulated staff only release parked jobs
+  bool has_scripted_staff = false;  // see OperatorOptions::is_beside_script
 };
 
 // Starts the service of the site. The returned object is the process's root; null when the process

@@ -1,7 +1,6 @@
 // Whole universes with payments that the shipped scenarios hardly have.
 #include <gtest/gtest.h>
 
-#include <map>
 #include <string>
 
 #include "properties/lottery/universe/universe.h"
@@ -10,7 +9,7 @@
 namespace properties {
 namespace {
 
-// Notes the first refund that is sent, and what becomes of each purchase.
+// Notes the first refund that is sent.
 class PaymentWatcher final : public Watcher {
  public:
   void on_event(simnet::Time at, const std::string& host, const env::EventRef& event) override {
@@ -21,15 +20,9 @@ class PaymentWatcher final : public Watcher {
     }
   }
   void on_fault(simnet::Time /*at*/, const faults::Fault& /*fault*/, bool /*strikes*/) override {}
-  void on_books(simnet::Time /*at*/, const Evidence& evidence) override {
-    for (const PurchaseRow& row : evidence.purchases) {
-      states[row.id] = row.state;
-    }
-  }
 
   std::string refunder;
   std::int64_t refund_at_ms = 0;
-  std::map<std::string, std::string> states;  // by purchase
 };
 
 // It ends with the first refund, if there is one.
@@ -57,26 +50,6 @@ TEST(UnusualPayments, ACashierThatStandsStillWhileItLooksForARefundIsNotAccused)
   EXPECT_NE(watched_run(scenario, plan, second).verdict, Verdict::safety_violated);
   EXPECT_GT(second.refund_at_ms, first.refund_at_ms);
 }
-
-void expect_free_tickets_are_confirmed(const std::string& provider) {
-  const std::string text = R"({"like": "quick", "price": 0, "users": 4, "capacity": 100,
-    "decline_percent": 0, "walk_away_percent": 0, "cancel_percent": 0, "give_up_percent": 0,
-    "provider": )" + provider +
-                           "}";
-  PaymentWatcher watcher;
-  const Report report =
-      watched_run(scenario_from_json(faults::parse_json(text, "free"), "free"), {}, watcher);
-  EXPECT_EQ(report.verdict, Verdict::holds);
-  EXPECT_EQ(report.tally.charges, 0U);
-  EXPECT_FALSE(watcher.states.empty());
-  for (const auto& [purchase, state] : watcher.states) {
-    EXPECT_EQ(state, "CONFIRMED") << purchase;
-  }
-}
-
-TEST(UnusualPayments, FreeTicketsNeedNoBank) { expect_free_tickets_are_confirmed("false"); }
-
-TEST(UnusualPayments, FreeTicketsNeedNoProvider) { expect_free_tickets_are_confirmed("true"); }
 
 }  // namespace
 }  // namespace properties

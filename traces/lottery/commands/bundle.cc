@@ -39,7 +39,8 @@ std::shared_ptr<const commands::Bundled> bundled_lottery(const std::string& call
     return commands::Chosen{.system = lottery_system(program),
                             .show = show_replay,
                             .plan_proofs = std::bind_front(&ProveOptions::plan, bounds),
-                            .plan_quick_proofs = quick_proofs};
+                            .plan_quick_proofs = quick_proofs,
+                            .follow_path = follow_path};
   };
   lottery->add_run = [called_as](CLI::App& program, Action& action) {
     add_run(program, called_as, action);

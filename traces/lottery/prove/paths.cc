@@ -131,6 +131,21 @@ bool is_path_file(const std::string& file) {
   }
 }
 
+search::Proof follow_path(const std::string& file) {
+  const PathFile recorded = read_path(file);
+  purchases::Purchases model(recorded.bounds, {.merged = false}, {});
+  const exhaustive::Result result = exhaustive::follow(model, recorded.events);
+  search::Proof proof{.title = "a stored path", .bounds = to_string(recorded.bounds)};
+  if (result.failure) {
+    proof.code = exit_code(*result.failure);
+    proof.property = result.failure->property;
+    proof.message = result.failure->message;
+    proof.explanation = path_explanation(model, recorded.bounds, result);
+    proof.file = file;
+  }
+  return proof;
+}
+
 int replay_path(const std::string& file, const std::vector<std::string>& given) {
   refuse_other_options(file, given);
   const PathFile recorded = read_path(file);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "properties/engine/search/proving.h"
 #include "properties/lottery/purchases/bounds.h"
 #include "traces/exhaustive/search.h"
 
@@ -21,6 +22,8 @@ std::string save_path(const purchases::Bounds& bounds, const exhaustive::Result&
                       const std::string& findings);
 
 bool is_path_file(const std::string& file);
+// Takes the steps of the file again. Errors: faults::InputError.
+search::Proof follow_path(const std::string& file);
 // `given`: the options of `replay`. Returns the exit code. Errors: faults::InputError.
 int replay_path(const std::string& file, const std::vector<std::string>& given);
 

@@ -42,8 +42,8 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
   }
   staff->work_.spawn(staff->tend_jobs());
   if (!staff->options_.desks.empty()) {
-    staff->work_.spawn(
-        staff->treasurer_.emplace(env, staff->options_.ledger, staff->options_.desks).work());
+    staff->work_.spawn(staff->treasurer_.emplace(env, staff->options_.ledger, staff->options_.desks)
+                           .work(staff->options_.is_beside_script));
   }
   if (!staff->options_.watched.empty()) {
     const OperatorOptions& all = staff->options_;
@@ -51,7 +51,7 @@ std::shared_ptr<Operator> Operator::start(env::Env& env, OperatorOptions options
         staff->warden_.emplace(env, all.ledger, all.apps, all.watched, all.payments, all.banks)
             .work());
   }
-  if (!staff->options_.draws.empty()) {
+  if (!staff->options_.is_beside_script) {
     staff->maintenance_.start();
   }
   return staff;

@@ -31,6 +31,7 @@ struct OperatorOptions {
       {};  // ... and the users whom he may block; empty: there is none
   std::optional<PaymentOptions> payments = {};  // for the warden
   std::vector<env::Endpoint> banks = {};        // likewise
+  bool is_beside_script = false;  // they only release jobs, and settle payouts that are stuck
 };
 
 class Operator {

@@ -17,23 +17,25 @@ constexpr const char* kTreasurer = "treasurer";
 Treasurer::Treasurer(env::Env& env, const LedgerMembers& ledger, std::vector<env::Endpoint> desks)
     : env_(env), ledger_(env, ledger), desks_(env, traffic::equals(std::move(desks))) {}
 
-env::awaitable<void> Treasurer::work() {
+env::awaitable<void> Treasurer::work(bool only_payouts) {
   for (;;) {
     const std::chrono::milliseconds pause(2000 +
                                           env_.random("treasurer.pause") % kTreasurerPause_ms);
     co_await env::sleep_for(env_, pause);
-    co_await settle_matters();
-    co_await follow_news();
+    co_await settle_matters(only_payouts);
+    if (!only_payouts) {
+      co_await follow_news();
+    }
   }
 }
 
-env::awaitable<void> Treasurer::settle_matters() {
+env::awaitable<void> Treasurer::settle_matters(bool only_payouts) {
   std::string target = "/matters?skip=0";
   const std::string told = co_await ask(std::move(target), std::string());
   const MattersView matters = told.empty() ? MattersView() : rpc::decode<MattersView>(told);
   for (const DisputeView& dispute : matters.disputes) {
     const std::uint64_t choice = env_.random("treasurer.dispute") % 4;
-    if (choice < 2) {  // else they want to think about it
+    if (choice < 2 && !only_payouts) {  // else they want to think about it
       target = "/decide";
       std::string body = rpc::encode(DecideDispute{
           dispute.dispute, choice == 0 ? dispute.amount : 0, kTreasurer, "looked at it"});

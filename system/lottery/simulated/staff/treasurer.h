@@ -16,11 +16,11 @@ class Treasurer {
   // `desks`: of the app servers.
   Treasurer(env::Env& env, const LedgerMembers& ledger, std::vector<env::Endpoint> desks);
 
-  // Never returns.
-  env::awaitable<void> work();
+  // Never returns. With `only_payouts`, they leave disputes and refunds to a script.
+  env::awaitable<void> work(bool only_payouts);
 
  private:
-  env::awaitable<void> settle_matters();
+  env::awaitable<void> settle_matters(bool only_payouts);
   env::awaitable<void> follow_news();
   env::awaitable<void> settle_known_charge(std::string trail);
   // The body of a 200; else empty.
