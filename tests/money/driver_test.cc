@@ -106,11 +106,11 @@ TEST_F(Driver, SavesATraceThatMakesTheSameMoneyMove) {
   {
     Lottery lottery({.sale_s = 30});
     Buyer& ada = lottery.add_buyer();
+    lottery.staff().correct_balance(ada, 700);
     lottery.drop_next_response(Call::charge);
     ada.buy(2);
     lottery.partition(lottery.leader());
     lottery.wait(3s);
-    lottery.staff().correct_balance(ada, 700);
     ada.withdraw(700);
     lottery.finish();
     EXPECT_EQ(lottery.faults_injected(), 2);

@@ -1,14 +1,13 @@
 #include "traces/commands/first_proofs.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "properties/engine/processes/apart.h"
 #include "properties/engine/processes/hang_limit.h"
 #include "properties/engine/processes/interrupt.h"
 #include "properties/engine/processes/machine.h"
 #include "properties/engine/processes/this_program.h"
-#include "system/rpc/codec.h"
-#include "system/rpc/parse.h"
 #include "system/text/text.h"
 #include "traces/findings/trace_files.h"
 #include "traces/terminal/words.h"
@@ -28,8 +27,8 @@ struct ProofOutcome {
   std::string explanation;
   std::string file;
 };
-BOOST_DESCRIBE_STRUCT(ProofOutcome, (),
-                      (passes, has_died, bounds, property, message, explanation, file))
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ProofOutcome, passes, has_died, bounds, property, message,
+                                   explanation, file)
 
 // In a process of its own, because a proof runs the code under test.
 ProofOutcome prove_apart(const std::function<search::Proof()>& prove, std::size_t jobs) {
@@ -47,14 +46,14 @@ ProofOutcome prove_apart(const std::function<search::Proof()>& prove, std::size_
     } catch (const faults::InputError&) {  // a file that is no counterexample
       outcome.passes = false;
     }
-    return rpc::encode(outcome);
+    return nlohmann::json(outcome).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   };
   const auto limit_s =
       static_cast<unsigned>((kLongestProving_s * jobs) + runs::hang_limit().seconds());
   const std::optional<std::string> answer =
       traces::Apart(work, limit_s).wait_unless(terminal::interrupted);
   if (answer) {
-    return rpc::decode<ProofOutcome>(*answer);
+    return nlohmann::json::parse(*answer).get<ProofOutcome>();
   }
   ProofOutcome outcome;
   outcome.has_died = !terminal::interrupted();
@@ -129,7 +128,8 @@ bool passes_on_path(const std::string& file) {
   const std::optional<std::string> lines = traces::output_of(
       {terminal::this_program().string(), "replay", "--json", file}, runs::hang_limit().seconds());
   const std::string text = lines.value_or("");
-  const faults::Json end = rpc::try_parse(text.substr(text.rfind('\n', text.size() - 2) + 1));
+  const faults::Json end =
+      faults::Json::parse(text.substr(text.rfind('\n', text.size() - 2) + 1), nullptr, false);
   return end.is_object() && end.value("holds", false);
 }
 

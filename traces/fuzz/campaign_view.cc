@@ -7,7 +7,6 @@
 #include "properties/engine/observed/coverage.h"
 #include "properties/engine/runs/quota_names.h"
 #include "system/input/exit_code.h"
-#include "system/rpc/parse.h"
 #include "traces/fuzz/compressed.h"
 #include "traces/fuzz/evidence_table.h"
 #include "traces/fuzz/notes.h"
@@ -200,7 +199,7 @@ std::shared_ptr<const aim::Coverage> coverage_of_stored_runs(Sqlite& database) {
   aim::Coverage coverage;
   std::set<std::string> sites;
   for (sqlite::Query rows = database.query("SELECT seen FROM aimed_runs"); rows.step();) {
-    const faults::Json seen = rpc::try_parse(uncompressed(rows.text(0)));
+    const faults::Json seen = faults::Json::parse(uncompressed(rows.text(0)), nullptr, false);
     if (!seen.is_object()) {
       continue;
     }
