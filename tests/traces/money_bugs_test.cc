@@ -26,20 +26,19 @@ class MoneyBugs : public testing::Test {
                        {.folder = folder.path(), .temporary = ""});
   }
 
-  // With M79, a lease declines a charge whose responses the bank has withheld. It does not name the
+  // With M79, a lease declines a charge that a slow bank is still working on. It does not name the
   // purchase.
-  void save_trace_of_a_silent_bank() const {
-    folder.write("silent.json",
+  void save_trace_of_a_slow_bank() const {
+    folder.write("slow.json",
                  R"({"like": "purchase_bank", "scripted": true, "duration_s": 30, "closes_at_s": 30,
       "bank_keys_kept_s": 0,
-      "moods": [{"host": "bank", "setting": "bank.mute_ppm", "value": 1000000},
-                {"host": "bank", "setting": "bank.query_lag_ms", "value": 60000},
-                {"host": "bank", "setting": "bank.settlement_lag_ms", "value": 60000}],
+      "moods": [{"host": "bank", "setting": "bank.latency_ms", "value": 7000},
+                {"host": "bank", "setting": "bank.settlement_lag_ms", "value": 30000}],
       "fault_kinds": ["disk_slow"], "kind_off_percent": 100,
       "scene": {"workload": {"version": 1, "users": [
         {"user": "user-1", "arrives_ms": 1500, "intents": [{"intent": 1, "tries": [{}, {}]}]}]}}})");
     const Ended ended = run_with(
-        "M79", {"run", "--scenario", "silent.json", "--explain", "0", "--save-trace", "t.json"});
+        "M79", {"run", "--scenario", "slow.json", "--explain", "0", "--save-trace", "t.json"});
     ASSERT_EQ(ended.code, 1) << ended.out << ended.err;
   }
 
@@ -52,13 +51,13 @@ bool matches(const std::string& text, const char* pattern) {
 }
 
 TEST_F(MoneyBugs, ExplainShowsTheLeaseThatHasChangedAPurchase) {
-  save_trace_of_a_silent_bank();
+  save_trace_of_a_slow_bank();
   const std::string out = run_with("M79", {"explain", "--budget", "0", "t.json"}).out;
   EXPECT_TRUE(matches(out, R"(proposes lease_bank_calls [^;]*; p[\d.]+ is now HELD)")) << out;
 }
 
 TEST_F(MoneyBugs, FollowAndWatchStopAtThatLease) {
-  save_trace_of_a_silent_bank();
+  save_trace_of_a_slow_bank();
   const std::string followed = run_with("M79", {"replay", "t.json", "--follow", "user-1"}).out;
   std::smatch change;
   ASSERT_TRUE(std::regex_search(
@@ -76,7 +75,10 @@ TEST_F(MoneyBugs, FollowAndWatchStopAtThatLease) {
 }
 
 TEST_F(MoneyBugs, ARefundOfTooMuchFailsWithoutTheReference) {
-  folder.write("outcomes.json", R"({"like": "wallet_bank", "outcomes_only": true})");
+  folder.write("outcomes.json", R"({"like": "wallet_bank", "outcomes_only": true,
+    "scene": {"workload": {"version": 1,
+      "users": [{"user": "user-1", "arrives_ms": 1500, "intents": [{"intent": 1, "tickets": 2}]}],
+      "steps": [{"at_ms": 4000, "do": "refund", "user": "user-1"}]}}})");
   const Ended ended =
       run_with("M78", {"run", "--scenario", "outcomes.json", "--no-faults", "--explain", "0"});
   EXPECT_EQ(ended.code, 1);
@@ -92,7 +94,7 @@ TEST_F(MoneyBugs, TheDefaultCampaignBeginsWithProofsAndReportsTheirCounterexampl
   const std::string file = findings.at(0).at("trace");
   EXPECT_EQ(run_with("M80", {"replay", file}).code, 1);
   EXPECT_TRUE(
-      matches(run_with("M80", {"campaign", "show", "campaign.db"}).out, "no-double-charge"));
+      matches(run_with("M80", {"campaign", "show", "campaign.db"}).out, "paid-iff-confirmed"));
   EXPECT_EQ(run_with("M80", {"report", "campaign.db", "-o", "report.html"}).err, "");
 
   // A campaign that is too short for the proofs tries their counterexample again.
@@ -105,10 +107,10 @@ TEST_F(MoneyBugs, TheDefaultCampaignBeginsWithProofsAndReportsTheirCounterexampl
                        {.folder = folder.path(), .temporary = ""});
   };
   EXPECT_EQ(without_bug(one_run).code, 0);
-  const Ended report = without_bug({"report", "campaign.db", "-o", "report.html"});
+  const Ended report = without_bug({"report", "campaign.db", "-o", "later.html"});
   EXPECT_EQ(report.code, 0) << report.out << report.err;
   std::ostringstream page;
-  page << std::ifstream(folder.file("report.html")).rdbuf();
+  page << std::ifstream(folder.file("later.html")).rdbuf();
   EXPECT_NE(page.str().find("the path of its counterexample passes now"), std::string::npos);
 }
 

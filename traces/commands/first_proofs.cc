@@ -1,13 +1,13 @@
 #include "traces/commands/first_proofs.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "properties/engine/processes/apart.h"
 #include "properties/engine/processes/hang_limit.h"
 #include "properties/engine/processes/interrupt.h"
 #include "properties/engine/processes/machine.h"
 #include "properties/engine/processes/this_program.h"
+#include "system/text/json_text.h"
 #include "system/text/text.h"
 #include "traces/findings/trace_files.h"
 #include "traces/terminal/words.h"
@@ -27,33 +27,36 @@ struct ProofOutcome {
   std::string explanation;
   std::string file;
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ProofOutcome, passes, has_died, bounds, property, message,
-                                   explanation, file)
 
 // In a process of its own, because a proof runs the code under test.
 ProofOutcome prove_apart(const std::function<search::Proof()>& prove, std::size_t jobs) {
   const auto work = [&] {
-    ProofOutcome outcome;
+    search::Proof proof;
     try {
-      const search::Proof proof = prove();
-      outcome = {.passes = proof.code == input::kHolds,
-                 .has_died = false,
-                 .bounds = proof.bounds,
-                 .property = proof.property,
-                 .message = proof.message,
-                 .explanation = proof.explanation,
-                 .file = proof.file};
+      proof = prove();
     } catch (const faults::InputError&) {  // a file that is no counterexample
-      outcome.passes = false;
+      proof.code = input::kInconclusive;
     }
-    return nlohmann::json(outcome).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    return traces::dumped({{"passes", proof.code == input::kHolds},
+                           {"bounds", proof.bounds},
+                           {"property", proof.property},
+                           {"message", proof.message},
+                           {"explanation", proof.explanation},
+                           {"file", proof.file}});
   };
   const auto limit_s =
       static_cast<unsigned>((kLongestProving_s * jobs) + runs::hang_limit().seconds());
   const std::optional<std::string> answer =
       traces::Apart(work, limit_s).wait_unless(terminal::interrupted);
   if (answer) {
-    return nlohmann::json::parse(*answer).get<ProofOutcome>();
+    const faults::Json proof = faults::Json::parse(*answer);
+    return {.passes = proof.at("passes"),
+            .has_died = false,
+            .bounds = proof.at("bounds"),
+            .property = proof.at("property"),
+            .message = proof.at("message"),
+            .explanation = proof.at("explanation"),
+            .file = proof.at("file")};
   }
   ProofOutcome outcome;
   outcome.has_died = !terminal::interrupted();
