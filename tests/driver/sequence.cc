@@ -119,7 +119,7 @@ std::ostream& operator<<(std::ostream& out, const Sequence& sequence) {
 rc::Gen<Sequence> any_sequence(const std::vector<Command>& commands) {
   return rc::gen::shrink(
       rc::gen::noShrink(rc::gen::exec([&commands] { return draw_sequence(commands); })),
-      shrinks_of);
+      &shrinks_of);
 }
 
 }  // namespace driver
