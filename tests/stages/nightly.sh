@@ -33,7 +33,19 @@ feature_sweeps() {
   scenarios 2..2 "${with_40_seeds[@]}" busy_site curious_users rare_moments quick mixed elections weak_bank calm
 }
 
-planted() { planted_bugs --caught-only; }
+# A seed that fails without its bug too would say nothing about that bug.
+# shellcheck disable=SC2016  # the inner shell expands them
+stored_seeds_hold() {
+  jq -r '[.bugs[] | "\(.scenario) \(.seed // 1)"] | unique[]' properties/bugs.json | xargs -L 1 -P "$jobs" bash -c '
+    log="$("$0" run --scenario "$1" --seed "$2" --explain 0 2>&1)" || { echo "$log" && exit 1; }' "$build/drawproof"
+  echo "Each stored seed holds without its bug"
+}
+
+planted() {
+  stored_seeds_hold
+  planted_bugs --caught-only
+}
+
 prove() { "$build/drawproof" prove --findings "$build/findings"; }
 
 docs() { tests/readme "$build"; }
@@ -51,18 +63,9 @@ fuzz() {
 
 coverage() { SEED=1 tests/coverage; }
 
-# A seed that fails without its bug too would say nothing about that bug.
-# shellcheck disable=SC2016  # the inner shell expands them
-stored_seeds_hold() {
-  jq -r '[.bugs[] | "\(.scenario) \(.seed // 1)"] | unique[]' properties/bugs.json | xargs -L 1 -P "$jobs" bash -c '
-    log="$("$0" run --scenario "$1" --seed "$2" --explain 0 2>&1)" || { echo "$log" && exit 1; }' "$build/drawproof"
-  echo "Each stored seed holds without its bug"
-}
-
 # The share of good explanations is judged for all shards together, because one shard may have the hard bugs.
 bugs() {
   local jobs=$((jobs < 8 ? jobs : 8))  # `--explained 1` needs at least one good explanation in each shard
-  stored_seeds_hold
   planted_bugs --explained 1 --fault-free-seeds 1..10 | tee "$build/bugs.log"
   awk '/^[0-9]+ of [0-9]+ are explained/ {good += $1; all += $3}
     END {print good " of " all " are explained in all; expected: 80 %"; exit !(all > 0 && 100 * good >= 80 * all)}' \
