@@ -77,6 +77,7 @@ class Manners final : public OccasionalProperty {
     std::map<std::string, int> retries;                   // by key
     std::optional<std::int64_t> balance;
     int cart_tries_left = 0;
+    int haste_bits = 0;  // how unlikely the latest row of short pauses is
     bool has_asked_for_balance = false;
     bool has_left_the_queue = false;
     bool was_told_to_wait = false;
@@ -114,14 +115,18 @@ class Manners final : public OccasionalProperty {
     if (repeated.why != "retry") {
       return;
     }
-    const int before = pages_[repeated.user].retries[repeated.key]++;
+    Page& page = pages_[repeated.user];
+    const int before = page.retries[repeated.key]++;
     const std::int64_t most = std::min(kLongestPause_ms, kFirstPause_ms << std::min(before, 8));
     expect(repeated.paused_ms <= most, at,
            "{}'s page waits {} ms before repetition number {} of {}", repeated.user,
            repeated.paused_ms, before + 1, repeated.key);
-    // Each doubling halves the chance of a pause that is as short as a first one.
-    haste_bits_ = repeated.paused_ms <= kFirstPause_ms ? haste_bits_ + std::min(before, 4) : 0;
-    expect(haste_bits_ < kUnlikely_bits, at,
+    // Each doubling halves the chance of a pause that is as short as a first one. Only the pauses
+    // of one page are independent: pages that fail at the same moment repeat in the order of their
+    // pauses.
+    page.haste_bits =
+        repeated.paused_ms <= kFirstPause_ms ? page.haste_bits + std::min(before, 4) : 0;
+    expect(page.haste_bits < kUnlikely_bits, at,
            [&] { return repeated.user + "'s page does not wait longer after each failure"; });
   }
 
@@ -136,7 +141,6 @@ class Manners final : public OccasionalProperty {
 
   std::map<std::string, Page> pages_;  // by user
   std::set<std::string> queued_;       // users
-  int haste_bits_ = 0;                 // how unlikely the latest row of short pauses is
   bool was_overloaded_ = false;
 };
 

@@ -56,6 +56,15 @@ TEST_F(MannersTest, PausesThatNeverGrowAreNoticed) {
   EXPECT_EQ(stage.complaint("S45"), "ann's page does not wait longer after each failure");
 }
 
+TEST_F(MannersTest, AfterACommonFailureThePagesWithShortPausesComeFirst) {
+  for (const std::int64_t pause_ms : {150, 300, 600, 10}) {
+    for (int user = 0; user < 40; ++user) {
+      stage.emit(lottery::UserRepeated{"user-" + std::to_string(user), "k", "retry", pause_ms});
+    }
+  }
+  EXPECT_EQ(stage.complaint("S45"), "");
+}
+
 TEST_F(MannersTest, APauseMayDoubleEachTime) {
   for (const std::int64_t pause_ms : {200, 400, 801}) {
     EXPECT_EQ(stage.complaint("S45"), "");
