@@ -56,6 +56,21 @@ TEST_F(MoneyBugs, ExplainShowsTheLeaseThatHasChangedAPurchase) {
   EXPECT_TRUE(matches(out, R"(proposes lease_bank_calls [^;]*; p[\d.]+ is now HELD)")) << out;
 }
 
+TEST_F(MoneyBugs, ShrinkRemovesTheOtherUsersAtOnce) {
+  folder.write("crowd.json", R"({"like": "weak_bank", "duration_s": 60, "closes_at_s": 60,
+    "phones": 3, "give_up_percent": 0, "fault_kinds": ["disk_slow"], "kind_off_percent": 100,
+    "moods": [], "faults": [{"kind": "crash", "at_ms": 10000, "for_ms": 45000, "hosts": ["bank"]}]})");
+  ASSERT_EQ(run_with("M79", {"run", "--scenario", "crowd.json", "--explain", "0", "--save-trace",
+                             "t.json"})
+                .code,
+            1);
+  run_with("M79", {"shrink", "t.json", "--budget", "8runs", "-o", "small.json"});
+  const faults::Json small = faults::read_json_file(folder.path() + "/small.json");
+  ASSERT_EQ(small.at("workload").at("users").size(), 1);
+  EXPECT_TRUE(small.at("workload").at("users").at(0).at("intents").at(0).contains("at_ms"));
+  EXPECT_EQ(small.at("scenario").at("phones"), 0);
+}
+
 TEST_F(MoneyBugs, FollowAndWatchStopAtThatLease) {
   save_trace_of_a_slow_bank();
   const std::string followed = run_with("M79", {"replay", "t.json", "--follow", "user-1"}).out;

@@ -48,8 +48,10 @@ void remove_needless_faults(const runs::System& system, const Search& search, do
   }
 }
 
-// The workload, the time, and the members of faults.
-void remove_the_rest(const runs::System& system, const Search& search, Shrunk& shrunk) {
+using Reach = traces::Shrinking::Reach;
+
+// The workload, the time, and the members of faults; or only what the system guesses.
+void shrink_recipe(const runs::System& system, const Search& search, Reach reach, Shrunk& shrunk) {
   Budget budget(search, shrunk.trace);
   terminal::ProgressLine line(false);
   traces::ShrinkingOptions options;
@@ -67,31 +69,50 @@ void remove_the_rest(const runs::System& system, const Search& search, Shrunk& s
     line.show(budget.spent_permille(), 1000,
               fmt::format("{} runs: {} faults, {} intents", runs, size.faults, size.intents));
   };
-  system.prepare_shrinking(shrunk.trace, options);
-  traces::Shrinking shrinking(std::move(options), shrunk.trace);
+  traces::Trace prepared = shrunk.trace;
+  system.prepare_shrinking(prepared, options);
+  const std::size_t users = options.guesses ? traces::size_of(to_json(prepared)).users : 0;
+  if (reach == Reach::guesses && users <= 1) {
+    return;
+  }
+  traces::Shrinking shrinking(std::move(options), std::move(prepared));
   shrunk.whole = false;
   if (!shrinking.reproduces()) {
     return;
   }
-  const traces::Shrunk found = shrinking.shrink();
+  const traces::Shrunk found = shrinking.shrink(reach);
   shrunk.runs += found.runs;
   shrunk.known = found.known;
+  if (reach == Reach::guesses && traces::size_of(found.recipe).users == users) {
+    return;
+  }
   if (const std::optional<traces::Trace> small = shrinking.whole_run()) {
     shrunk.trace = *small;
     shrunk.whole = found.whole;
   }
 }
 
-// The faults get up to half of a budget that is not only for them. The rest of the search makes
-// another run, whose faults have to be tried again, so it leaves a quarter of what is left.
-Shrunk shrunk_from(const runs::System& system, const traces::Trace& trace, Search search,
+// Users go first, in bulk, because all later runs are cheaper without them. The faults get up to
+// half of what is left, unless it is only for them. The rest of the search makes another run, whose
+// faults have to be tried again, so it leaves a quarter of what is left.
+Shrunk shrunk_from(const runs::System& system, const traces::Trace& original, Search search,
                    double spent_s) {
-  search.budget_s -= spent_s / static_cast<double>(Budget(search, trace).jobs());
-  Budget budget(search, trace);
-  Shrunk shrunk{trace};
-  remove_needless_faults(system, share_of(search, search.is_for_faults ? 1 : 2), spent_s, shrunk);
-  budget.count(shrunk.runs);
+  search.budget_s -= spent_s / static_cast<double>(Budget(search, original).jobs());
+  Budget budget(search, original);
+  Shrunk shrunk{original};
   std::optional<Search> rest = budget.rest();
+  if (rest && !search.is_for_faults) {
+    shrink_recipe(system, share_of(*rest, 2), Reach::guesses, shrunk);
+    budget.count(shrunk.runs);
+  }
+  const traces::Trace trace = shrunk.trace;
+  const std::size_t guessing_runs = shrunk.runs;
+  rest = guessing_runs == 0 ? search : budget.rest();
+  if (rest) {
+    remove_needless_faults(system, share_of(*rest, search.is_for_faults ? 1 : 2), spent_s, shrunk);
+    budget.count(shrunk.runs - guessing_runs);
+    rest = budget.rest();
+  }
   shrunk.whole = search.is_for_faults && shrunk.without;
   if (search.is_for_faults || !rest) {
     return shrunk;
@@ -102,7 +123,7 @@ Shrunk shrunk_from(const runs::System& system, const traces::Trace& trace, Searc
   other.trace = shrunk.trace.plan.faults.size() > story::kFewFaults ? trace : shrunk.trace;
   rest->budget_s *= 0.75;
   rest->runs_max -= rest->runs_max / 4;
-  remove_the_rest(system, *rest, other);
+  shrink_recipe(system, *rest, Reach::everything, other);
   budget.count(other.runs - shrunk.runs);
   if (other.trace.verdict.digest != shrunk.trace.verdict.digest) {
     other.without.reset();

@@ -1,5 +1,5 @@
-// Shrinks the trace of any system within a budget: first its faults, then the rest of its recipe,
-// and then it aims timed faults at calls.
+// Shrinks the trace of any system within a budget: first the users that it probably does not need,
+// then its faults, then the rest of its recipe, and then it aims timed faults at calls.
 #pragma once
 
 #include <string>
@@ -19,7 +19,7 @@ struct Small {
   std::optional<std::vector<traces::Verdict>> without = {};
 };
 
-// Removes faults first, and then the rest. Null: the trace does not fail as it says.
+// Null: the trace does not fail as it says.
 std::optional<Small> make_small(const runs::System& system, traces::Trace trace,
                                 const Search& search);
 

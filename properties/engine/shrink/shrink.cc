@@ -176,10 +176,7 @@ void simplify_all(Shrinker& shrinker) {
 }  // namespace
 
 Shrunk shrink(Json recipe, std::int64_t at_us, const ShrinkOptions& options) {
-  constexpr std::size_t kSeedsPerGuess = 4;
   Shrinker shrinker(std::move(recipe), at_us, options);
-  shrinker.take_first(options.guesses,
-                      std::vector<std::size_t>(options.guesses.size(), kSeedsPerGuess));
   for (const std::size_t persistence : kPersistence) {
     shrinker.set_persistence(persistence);
     thin_all(shrinker);
@@ -190,6 +187,14 @@ Shrunk shrink(Json recipe, std::int64_t at_us, const ShrinkOptions& options) {
   shrinker.set_persistence(1);
   simplify_all(shrinker);
   return {shrinker.recipe(), shrinker.runs(), shrinker.known(), !shrinker.stopped()};
+}
+
+Shrunk shrink_to_guess(Json recipe, std::int64_t at_us, const std::vector<Json>& guesses,
+                       const ShrinkOptions& options) {
+  constexpr std::size_t kSeedsPerGuess = 4;
+  Shrinker shrinker(std::move(recipe), at_us, options);
+  shrinker.take_first(guesses, std::vector<std::size_t>(guesses.size(), kSeedsPerGuess));
+  return {shrinker.recipe(), shrinker.runs(), shrinker.known(), false};
 }
 
 }  // namespace traces

@@ -58,8 +58,6 @@ struct ShrinkOptions {
   // far is then the result.
   std::function<bool()> stop;
   std::size_t runs_max = SIZE_MAX;
-  // Recipes that may have the same failure, the best first: they are tried before everything else.
-  std::vector<Json> guesses = {};
   // Whether scenario.grace_s may be shortened, the time after the faults in which everything must
   // come to rest. It must stay for the violation of a liveness property, because with too little
   // grace every run violates one.
@@ -89,5 +87,9 @@ struct Shrunk {
 
 // REQUIRES: `recipe` has a workload, and its run has the failure, at virtual time `at_us`.
 Shrunk shrink(Json recipe, std::int64_t at_us, const ShrinkOptions& options);
+// The same, but it only tries these recipes, each with a few seeds, and keeps the first that has
+// the failure.
+Shrunk shrink_to_guess(Json recipe, std::int64_t at_us, const std::vector<Json>& guesses,
+                       const ShrinkOptions& options);
 
 }  // namespace traces

@@ -89,7 +89,7 @@ bool Shrinking::reproduces() {
   return true;
 }
 
-Shrunk Shrinking::shrink() {
+Shrunk Shrinking::shrink(Reach reach) {
   ShrinkOptions options;
   Candidates candidates{runs::Workers({.jobs = options_.jobs})};
   options.start = [&](const Json& recipe) -> std::unique_ptr<Attempt> {
@@ -99,8 +99,9 @@ Shrunk Shrinking::shrink() {
   options.simplifier = options_.simplifier;
   options.stop = [this] { return options_.interrupted() || elapsed_s() > options_.budget_s; };
   options.runs_max = options_.runs_max;
-  if (options_.guesses) {
-    options.guesses = options_.guesses(original_, same_.front());
+  if (reach == Reach::guesses) {
+    return shrink_to_guess(same_.front(), original_.verdict.at_us,
+                           options_.guesses(original_, same_.front()), options);
   }
   options.grace_may_go = safety() && options_.grace_may_go;
   return traces::shrink(same_.front(), original_.verdict.at_us, options);

@@ -49,8 +49,9 @@ class Shrinking {
   const Trace& original() const { return original_; }  // with the verdict of that run
   double elapsed_s() const { return static_cast<double>(options_.clock() - started_us_) / 1e6; }
 
+  enum class Reach : std::uint8_t { guesses, everything };
   // REQUIRES: reproduces().
-  Shrunk shrink();
+  Shrunk shrink(Reach reach = Reach::everything);
   const Json& smallest() const { return same_.back(); }
   // Runs the smallest recipes to their end until one has the same failure, and returns its trace.
   // It first tries each recipe with the grace time of the original trace, so that the run holds in
