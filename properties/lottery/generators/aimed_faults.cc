@@ -10,6 +10,8 @@ using faults::CallEffect;
 using faults::CallMoment;
 using lottery::Role;
 
+constexpr std::int64_t kBrief_ms = 1000;
+
 struct CallSite {
   Role callee = Role::ledger;
   const char* operation = "";
@@ -55,7 +57,9 @@ constexpr auto kActions = std::to_array<CallAction>({
     {.moment = CallMoment::request, .effect = CallEffect::error, .status = 500},
     {.moment = CallMoment::request, .effect = CallEffect::error_and_hold, .status = 500},
 });
+// A call to the ledger meets one of the first five actions, or in two of seven cases a power cut.
 constexpr std::size_t kActionsAtLedger = 5;
+constexpr std::size_t kPowerCutsAtLedger = 2;
 
 // The lottery assumes that no request is under way for half the life of an idempotency key.
 std::int64_t hold_ms(const Scenario& scenario) {
@@ -65,14 +69,37 @@ std::int64_t hold_ms(const Scenario& scenario) {
   return kept_s == 0 ? kBeyondTimeouts_ms : std::min(kBeyondTimeouts_ms, kept_s * 1000 / 4);
 }
 
+// The replica loses power in one of the disk calls with which it stores and applies a command that
+// moves tickets or money.
+faults::Fault power_cut_at_command(const parts::AimedFault& aimed, const Scenario& scenario) {
+  constexpr std::size_t kDiskCallsOfCommand = 30;
+  const std::size_t choice = aimed.action / (kActionsAtLedger + kPowerCutsAtLedger);
+  const char* const record = scenario.size.payments ? "record_payment" : "record_charge";
+  faults::Fault fault;
+  fault.kind = faults::Kind::power_cut;
+  fault.hosts = scenario.servers(Role::ledger);
+  fault.value = static_cast<std::int64_t>(1 + (choice % kDiskCallsOfCommand));
+  fault.for_ms = kBrief_ms;
+  fault.at_call = {.callers = scenario.servers(Role::app),
+                   .callees = fault.hosts,
+                   .operation = choice / kDiskCallsOfCommand % 2 == 0 ? "hold" : record,
+                   .number = aimed.number,
+                   .moment = CallMoment::request};
+  return fault;
+}
+
 }  // namespace
 
 faults::Fault fault_of(const parts::AimedFault& aimed, const Scenario& scenario) {
-  constexpr std::int64_t kBrief_ms = 1000;
   const auto& sites = scenario.size.payments ? kSitesWithProvider : kSitesWithBank;
   const CallSite& site = sites.at(aimed.site % sites.size());
-  const CallAction& action = kActions.at(
-      aimed.action % (site.callee == Role::ledger ? kActionsAtLedger : kActions.size()));
+  const bool is_at_ledger = site.callee == Role::ledger;
+  const std::size_t choice =
+      aimed.action % (is_at_ledger ? kActionsAtLedger + kPowerCutsAtLedger : kActions.size());
+  if (is_at_ledger && choice >= kActionsAtLedger) {
+    return power_cut_at_command(aimed, scenario);
+  }
+  const CallAction& action = kActions.at(choice);
   const bool holds =
       action.effect == CallEffect::hold || action.effect == CallEffect::error_and_hold;
   faults::Fault fault;
