@@ -41,7 +41,16 @@ class CodecError : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+// A T that is encoded and decoded with only the members whose names `Filter::has` accepts.
+template <class T, class Filter>
+struct Part : T {};
+
 namespace detail {
+
+template <class T>
+inline constexpr bool kHasMembers = boost::describe::has_describe_members<T>::value;
+template <class T, class Filter>
+inline constexpr bool kHasMembers<Part<T, Filter>> = true;
 
 template <class T>
 struct IsVector : std::false_type {};
@@ -61,6 +70,13 @@ template <class T>
 struct Growth<T> {
   using First = boost::mp11::mp_take_c<Members<T>, T::kFirstMembers>;
   using Later = boost::mp11::mp_drop_c<Members<T>, T::kFirstMembers>;
+};
+template <class T, class Filter>
+struct Growth<Part<T, Filter>> {
+  template <class Member>
+  using IsKept = std::bool_constant<Filter::has(Member::name)>;
+  using First = boost::mp11::mp_copy_if<typename Growth<T>::First, IsKept>;
+  using Later = boost::mp11::mp_copy_if<typename Growth<T>::Later, IsKept>;
 };
 template <class T>
 using FirstMembers = typename Growth<T>::First;
@@ -96,9 +112,14 @@ struct Place {
 
 }  // namespace detail
 
+// Whether the struct has no members to encode.
+template <class T>
+inline constexpr bool kIsEmpty = boost::mp11::mp_empty<
+    boost::mp11::mp_append<detail::FirstMembers<T>, detail::LaterMembers<T>>>::value;
+
 template <class T>
 Json to_json(const T& value) {
-  if constexpr (boost::describe::has_describe_members<T>::value) {
+  if constexpr (detail::kHasMembers<T>) {
     Json object = Json::object();
     detail::for_each_written(
         value, [&](auto member) { object[member.name] = to_json(value.*member.pointer); });
@@ -173,7 +194,7 @@ void read_integer(const JsonValue& json, T& value, const Place& place) {
 
 template <class T>
 void read(const JsonValue& json, T& value, const Place& place) {
-  if constexpr (boost::describe::has_describe_members<T>::value) {
+  if constexpr (detail::kHasMembers<T>) {
     read_object(json, value, place);
   } else if constexpr (IsVector<T>::value) {
     read_array(json, value, place);
@@ -256,7 +277,7 @@ void append_json(std::string& text, std::string_view value);
 // often.
 template <class T>
 void append_json(std::string& text, const T& value) {
-  if constexpr (boost::describe::has_describe_members<T>::value) {
+  if constexpr (detail::kHasMembers<T>) {
     char separator = '{';
     detail::for_each_written(value, [&](auto member) {
       constexpr std::string_view kName = decltype(member)::name;

@@ -13,6 +13,8 @@ namespace driver {
 inline std::string code_of(std::int64_t number) { return std::to_string(number); }
 inline std::string code_of(bool truth) { return truth ? "true" : "false"; }
 inline std::string code_of(const Host& host) { return host.code; }
+inline std::string code_of(const UserRequest& request) { return request.code; }
+inline std::string code_of(const StaffRequest& request) { return request.code; }
 
 inline std::string code_of(Duration duration) {
   return duration % 1s == 0s ? std::to_string(duration / 1s) + "s"

@@ -24,7 +24,10 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "tests/driver/request.h"
 
 namespace driver {
 
@@ -128,11 +131,19 @@ class Buyer : public Host {
   void buy(std::int64_t tickets, Pay pay = Pay::card);
   void submit_twice(std::int64_t tickets, Twice how = Twice::same_key);
   void withdraw(std::int64_t amount, Payout how = Payout::plain);
+  // Any other command of users, such as lottery::TakeBreak{.days = 1}.
+  void post(const UserRequest& request);
+  // Reserves the tickets and posts a command about that purchase, such as lottery::Spend{}. The
+  // buyer pays by card if the tickets are still held then.
+  void buy(std::int64_t tickets, const UserRequest& request);
 
   std::size_t orders() const { return orders_; }  // calls of buy() and submit_twice()
   // By the ledger's database.
   std::int64_t tickets() const;
   std::int64_t balance() const;
+  // What the ledger has told the buyer about each command with this kType, in order: "ok", or the
+  // word of a refusal. A request that was repeated under its key counts once.
+  std::vector<std::string> outcomes_of(std::string_view type) const;
 
  private:
   Session* session_;
@@ -151,6 +162,8 @@ class Staff {
   // Of the first draw that is on sale.
   void change_price(std::int64_t price);
   void close_sale();
+  // Any other command of staff, such as lottery::SetRule{.rule = "sales_stopped", .value = 1}.
+  void post(const StaffRequest& request);
 
  private:
   Session* session_;

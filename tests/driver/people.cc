@@ -30,6 +30,17 @@ lottery::Intent purchase(const Options& options, std::int64_t tickets, Pay pay) 
           .tries = {first_try(pay), first_try(Pay::card), first_try(Pay::card)}};
 }
 
+// Errors: std::invalid_argument if another step of the driver is meant for it.
+void check_request(const UserRequest& request, bool is_about_a_purchase) {
+  if (!properties::may_be_posted(request.post.path) ||
+      lottery::names_a_purchase(request.post.path) != is_about_a_purchase) {
+    throw std::invalid_argument(request.code +
+                                ": expected buy(tickets, command) for a command about a purchase, "
+                                "buy(tickets) for Hold and Pay, withdraw() for Withdraw, and "
+                                "post() for the others");
+  }
+}
+
 void take(Session& session, const lottery::StaffStep& step) {
   session.add_step(step);
   session.run_until([&] { return !session.is_staff_busy(); }, 1ms, 30s);
@@ -62,6 +73,25 @@ void Buyer::withdraw(std::int64_t amount, Payout how) {
        .withdraws = amount});
 }
 
+void Buyer::post(const UserRequest& request) {
+  check_request(request, false);
+  session_->transcribe(code + ".post", request);
+  session_->add_intent(name, {.posts = request.post});
+}
+
+void Buyer::buy(std::int64_t tickets, const UserRequest& request) {
+  check_request(request, true);
+  session_->transcribe(code + ".buy", tickets, request);
+  lottery::Intent intent = purchase(session_->options(), tickets, Pay::card);
+  intent.posts = request.post;
+  session_->add_intent(name, std::move(intent));
+  ++orders_;
+}
+
+std::vector<std::string> Buyer::outcomes_of(std::string_view type) const {
+  return session_->records().outcomes_of(name, type);
+}
+
 std::int64_t Buyer::tickets() const { return session_->records().tickets_of(name); }
 
 std::int64_t Buyer::balance() const { return session_->records().balance_of(name); }
@@ -91,6 +121,11 @@ void Staff::change_price(std::int64_t price) {
 void Staff::close_sale() {
   session_->transcribe("lottery.staff().close_sale");
   take(*session_, {.deed = lottery::StaffDeed::close_sale});
+}
+
+void Staff::post(const StaffRequest& request) {
+  session_->transcribe("lottery.staff().post", request);
+  take(*session_, {.deed = lottery::StaffDeed::post, .posts = request.post});
 }
 
 }  // namespace driver

@@ -1,6 +1,7 @@
 #include "tests/driver/records.h"
 
 #include <algorithm>
+#include <set>
 
 #include "system/replica/events.h"
 
@@ -13,6 +14,8 @@ void Records::on_event(simnet::Time /*at*/, const std::string& host, const env::
     leader_ = host;
   } else if (const auto* const row = event.as<lottery::BankMoved>()) {
     journal_.try_emplace({!row->movement.empty(), row->sequence}, *row);
+  } else if (const auto* const response = event.as<lottery::ClientReplied>()) {
+    responses_.push_back(*response);
   }
 }
 
@@ -91,6 +94,19 @@ std::vector<std::int64_t> Records::amounts_of(std::string_view user, std::string
     }
   }
   return amounts;
+}
+
+std::vector<std::string> Records::outcomes_of(std::string_view user, std::string_view type) const {
+  constexpr std::int64_t kFirstRefusal = 300;
+  std::vector<std::string> outcomes;
+  std::set<std::string> keys;
+  for (const lottery::ClientReplied& response : responses_) {
+    if (response.user == user && response.operation == type && keys.insert(response.key).second) {
+      outcomes.push_back(response.status < kFirstRefusal ? "ok"
+                                                         : properties::error_word(response.body));
+    }
+  }
+  return outcomes;
 }
 
 }  // namespace driver

@@ -1,5 +1,5 @@
-// What a test may ask about a run: the rows of the ledger's own database, and the journal of the
-// bank.
+// What a test may ask about a run: the rows of the ledger's own database, the journal of the
+// bank, and the responses that buyers got.
 #pragma once
 
 #include <cstdint>
@@ -29,6 +29,7 @@ class Records final : public properties::Watcher {
   std::map<std::string, std::int64_t> charges_by_purchase() const;
   // `kind`: as in the journal, such as "charge".
   std::vector<std::int64_t> amounts_of(std::string_view user, std::string_view kind) const;
+  std::vector<std::string> outcomes_of(std::string_view user, std::string_view type) const;
 
  private:
   void keep(const std::vector<properties::AccountRow>& accounts,
@@ -38,6 +39,7 @@ class Records final : public properties::Watcher {
   std::uint64_t term_ = 0;
   std::int64_t last_entry_ = 0;  // whose rows were read
   std::int64_t settled_draws_ = 0;
+  std::vector<lottery::ClientReplied> responses_;  // the definite ones
   std::map<std::string, properties::Account> accounts_;
   std::map<std::string, properties::PurchaseRow> purchases_;
   std::map<std::pair<bool, std::int64_t>, lottery::BankMoved>

@@ -105,6 +105,18 @@ TEST(TraceReader, TheWorkloadIsReadAsAFileIs) {
                  "workload: users[0].intents[0].tickets: expected an integer from 1 to 100");
 }
 
+TEST(TraceReader, APostMustFitItsCommand) {
+  const char* const posts = "/workload/users/0/intents/0/posts";
+  expect_refused(posts, {{"path", "/v1/breaks"}, {"body", {{"weeks", 1}}}},
+                 "workload: users[0].intents[0].posts.body: expected the members of the command "
+                 "(body.days: missing)");
+  expect_refused(
+      posts, {{"path", "/mark"}},
+      "workload: users[0].intents[0].posts.path: expected the path of a command of users");
+  expect_refused(posts, {{"path", "/v1/payouts"}, {"body", {{"amount", 1}, {"account", "a"}}}},
+                 "workload: users[0].intents[0].posts.path: expected a path other than");
+}
+
 TEST(TraceReader, TypesAndLimits) {
   for (const char* member : {"/made_by", "/scenario", "/plan", "/verdict"}) {
     expect_refused(member, Json::array(), std::string(member + 1) + ": expected an object, got []");

@@ -53,6 +53,16 @@ void collect_objects(const Json& part, const std::string& at, std::map<std::stri
   }
 }
 
+// Those of which the sample has one. NamesWhatAScriptedWorkloadHas is about the others.
+std::map<std::string, Json> objects_of_sample() {
+  std::map<std::string, Json> objects;
+  collect_objects(schema(), "", objects);
+  std::erase_if(objects, [](const auto& object) {
+    return object.first.starts_with("/workload/steps") || object.first.ends_with("/posts");
+  });
+  return objects;
+}
+
 const char* const kTries = "/workload/users/-/intents/-/tries/-";
 
 // The same place in the sample, of a list its first element.
@@ -103,8 +113,7 @@ TEST(TraceSchema, WhatIsWrittenFits) {
 }
 
 TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
-  std::map<std::string, Json> objects;
-  collect_objects(schema(), "", objects);
+  std::map<std::string, Json> objects = objects_of_sample();
   EXPECT_EQ(objects.size(), 21u);
   for (const auto& [at, object] : objects) {
     EXPECT_EQ(object["additionalProperties"], false) << at;
@@ -114,6 +123,11 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
     std::set<std::string> described = names_of(object["properties"]);
     if (at == kTries) {
       EXPECT_EQ(described.erase("act"), 1u);  // the default is not written
+    }
+    if (at == "/scenario" || at.starts_with("/workload")) {  // the sample lacks these
+      for (const char* name : {"scripted", "steps", "at_ms", "withdraws", "posts", "checkout"}) {
+        described.erase(name);
+      }
     }
     if (at == "/scenario") {
       EXPECT_EQ(described.erase("archive_after_s"), 1u);  // nor is this one
@@ -146,9 +160,34 @@ TEST(TraceSchema, EveryObjectIsClosedAndNamesWhatIsWritten) {
   }
 }
 
+TEST(TraceSchema, NamesWhatAScriptedWorkloadHas) {
+  Json json = to_json(sample());
+  json["scenario"]["scripted"] = true;
+  json["workload"] = Json::parse(R"({"version": 1, "users": [{"user": "user-1", "arrives_ms": 0,
+    "intents": [{"intent": 1, "at_ms": 5, "withdraws": 7, "tries": [{"checkout": "page"}]},
+                {"intent": 2, "posts": {"path": "/v1/breaks", "body": {"days": 1}}}]}],
+    "steps": [{"at_ms": 0, "do": "correct_balance", "user": "user-1", "amount": 7},
+              {"at_ms": 0, "do": "post", "posts": {"path": "/confirm-restore",
+                                                   "body": {"staff": "s", "reason": "r"}}}]})");
+  const properties::Scenario scenario = properties::scenario_from_json(json["scenario"], "s");
+  EXPECT_EQ(to_json(properties::workload_from_json(json["workload"], "w", scenario)),
+            json["workload"]);
+  EXPECT_EQ(problem_of(schema(), json), "");
+  for (const char* object :
+       {"/workload/steps/0", "/workload/steps/1/posts", "/workload/users/0/intents/1/posts"}) {
+    Json unknown = json;
+    unknown.at(Json::json_pointer(object))["other"] = 1;
+    EXPECT_NE(problem_of(schema(), unknown), "") << object;
+    EXPECT_FALSE(accepted(unknown)) << object;
+  }
+  const Json deeds =
+      schema().at(Json::json_pointer("/properties/workload/properties/steps/items/properties/do"));
+  EXPECT_EQ(texts_of(deeds["enum"]), std::set<std::string>(lottery::kStaffDeedNames.begin(),
+                                                           lottery::kStaffDeedNames.end()));
+}
+
 TEST(TraceSchema, RequiredIsWhatTheReaderAsksFor) {
-  std::map<std::string, Json> objects;
-  collect_objects(schema(), "", objects);
+  std::map<std::string, Json> objects = objects_of_sample();
   objects.erase("/plan/faults/-");
   objects.erase("/scenario/faults/-");
   for (const auto& [at, object] : objects) {
@@ -174,8 +213,7 @@ TEST(TraceSchema, RequiredIsWhatTheReaderAsksFor) {
 // Whatever the schema refuses in the value of a member, the reader refuses too, and of plain
 // values of another type both refuse the same.
 TEST(TraceSchema, TypesAndLimitsAreThoseOfTheReader) {
-  std::map<std::string, Json> objects;
-  collect_objects(schema(), "", objects);
+  std::map<std::string, Json> objects = objects_of_sample();
   int tried = 0;
   for (const auto& [at, object] : objects) {
     const Json written = sample_with(at).at(in_sample(at));

@@ -5,6 +5,7 @@
 #include "properties/lottery/monitors/site_requests.h"
 #include "system/lottery/protocol/protocol.h"
 #include "system/lottery/protocol/reasons.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/rpc/codec.h"
 #include "system/rpc/parse.h"
 
@@ -118,7 +119,8 @@ void SiteRequests::judge_holds(const Context& context, const SiteVisit& visit,
       is_one ? 1 : numbers.size() + std::strtoul(visit.typed("lucky").c_str(), nullptr, 10),
       std::string(lottery::kLucky));
   for (std::size_t i = 0; i < holds.size(); ++i) {
-    const auto hold = rpc::decode_known<lottery::HoldRequest>(holds[i]->request.body);
+    const auto hold =
+        rpc::decode_known<lottery::RequestBody<lottery::Hold>>(holds[i]->request.body);
     require(context,
             i < numbers.size() && hold.sku == numbers[i] && hold.count == 1 &&
                 hold.draw == visit.typed("draw") &&

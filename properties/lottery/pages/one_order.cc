@@ -71,6 +71,7 @@ struct OrderForm {
   bool asks_for(const lottery::TakeBreak& pause) const {
     return action == "/breaks" && std::to_string(pause.days) == text("days");
   }
+  bool asks_for(const auto& /*other*/) const { return false; }  // the website has no form for it
 
   std::int64_t commands_max() const {
     return std::max<std::int64_t>(1, std::ssize(only(text("numbers"), "0123456789")) / 6) +

@@ -28,7 +28,9 @@ void read_transfer(Books& books, const Row& row) {
   if (row.text("credit").starts_with("WALLET[")) {
     (id.starts_with("correct:") ? books.granted : books.credited) += row.number("amount");
   }
-  books.spent += id.starts_with("balance:") ? row.number("amount") : 0;
+  if (row.text("debit").starts_with("WALLET[") && row.text("credit").starts_with("SUSPENSE[")) {
+    books.spent += row.number("amount");
+  }
   books.has_goodwill |= id.starts_with("goodwill:");
   books.is_reserved |= id.starts_with("hold:") && row.text("state") == "pending";
 }

@@ -172,7 +172,10 @@ void ReferenceLedger::begin_from(store::Database& books, RequestHash hash) {
            "hold_deadline_us, charging_since_us, call_due_us, sends, not_after_us, bank_key, "
            "refund_key, card, pay_key FROM purchases",
            [&](const store::Query& row) {
-             const Purchase purchase = purchase_in(row);
+             Purchase purchase = purchase_in(row);
+             if (const Transfer* const payment = books_.transfer("balance:" + purchase.text)) {
+               purchase.paid_from = payment->debit;
+             }
              purchases_[purchase.id] = purchase;
              if (!terminal(purchase.state)) {
                open_.insert(purchase.id);

@@ -39,7 +39,7 @@ lottery::RulesView ReferenceLedger::house_rules() const {
   return noted<lottery::RulesView>(sessions_, "conduct/");
 }
 
-lottery::Reply ReferenceLedger::set_limit(const lottery::SetLimit& command) {
+lottery::Reply ReferenceLedger::execute(const lottery::SetLimit& command) {
   if (!std::set<std::string>{"deposits", "losses"}.contains(command.kind) ||
       !std::set<std::int64_t>{1, 7, 30}.contains(command.days) ||
       command.amount != std::clamp<std::int64_t>(command.amount, 0, 1'000'000'000'000'000)) {
@@ -65,7 +65,7 @@ lottery::Reply ReferenceLedger::set_limit(const lottery::SetLimit& command) {
   return {200, rpc::encode(wanted)};
 }
 
-lottery::Reply ReferenceLedger::take_break(const lottery::TakeBreak& command) {
+lottery::Reply ReferenceLedger::execute(const lottery::TakeBreak& command) {
   if (command.days <= 0 || command.days > 36'500) {
     return refusal(400, "bad_request");
   }

@@ -2,25 +2,48 @@
 
 #include <algorithm>
 
-#include "system/rpc/codec.h"
+#include "system/rpc/binary.h"
 
 namespace properties {
 namespace {
 
 using lottery::Reply;
 
-// Each field has its length in front, so that different lists of fields give different texts.
-std::string request_of(std::initializer_list<std::string_view> fields) {
-  std::string request;
-  for (const std::string_view field : fields) {
-    request += std::to_string(field.size());
-    request += ':';
-    request += field;
-  }
-  return request;
+// Everything that identifies a request. What a buyer has seen of the stock decides nothing.
+template <class Command>
+std::string request_of(const Command& command) {
+  rpc::Writer writer;
+  writer.text(Command::kType);
+  boost::mp11::mp_for_each<boost::describe::describe_members<Command, boost::describe::mod_public>>(
+      [&](auto member) {
+        constexpr std::string_view kName = decltype(member)::name;
+        if constexpr (kName != "user" && kName != "key" && kName != "seen_available") {
+          rpc::pack_into(writer, command.*member.pointer);
+        }
+      });
+  return writer.take();
 }
 
 }  // namespace
+
+// The first reply to a (user, key) is kept for ever, except that a 202 is replaced by the outcome.
+template <lottery::UserCommand Command>
+Reply ReferenceLedger::run(const Command& command) {
+  if (command.user.empty() || command.key.empty()) {
+    return refusal(400, "bad_request");
+  }
+  std::string request = request_of(command);
+  if (std::optional<Reply> earlier = earlier_reply(command.user, command.key, request)) {
+    return std::move(*earlier);
+  }
+  std::optional<PurchaseId> subject = PurchaseId{index_, position_};
+  if constexpr (requires { command.purchase; }) {
+    subject = PurchaseId::parse(command.purchase);
+  }
+  Reply reply = execute(command);
+  keys_.emplace({command.user, command.key}, KeyRow{std::move(request), reply, subject});
+  return reply;
+}
 
 std::vector<Reply> ReferenceLedger::apply(const lottery::Entry& entry) {
   index_ = entry.index;
@@ -81,45 +104,21 @@ void ReferenceLedger::release(Purchase& purchase, PurchaseState state,
   }
 }
 
-// The first reply to a (user, key) is kept for ever, except that a 202 is replaced by the outcome.
-template <class Execute>
-Reply ReferenceLedger::once(const std::string& user, const std::string& key, std::string request,
-                            const std::string& purchase, Execute execute) {
-  if (user.empty() || key.empty()) {
-    return refusal(400, "bad_request");
+std::optional<Reply> ReferenceLedger::earlier_reply(const std::string& user, const std::string& key,
+                                                    const std::string& request) const {
+  const KeyRow* const row = key_row(user, key);
+  if (row == nullptr) {
+    return std::nullopt;
   }
-  if (const KeyRow* const row = key_row(user, key)) {
-    if (row->request != (row->is_hashed ? request_hash_(*command_) : request)) {
-      return refusal(409, "key_reused");
-    }
-    if (row->reply.status == 202 && row->purchase) {
-      const auto payout = payouts_.find(*row->purchase);
-      return payout != payouts_.end() ? Reply{202, payout_text(payout->second)}
-                                      : view_reply(202, purchases_.at(*row->purchase));
-    }
-    return row->reply;
+  if (row->request != (row->is_hashed ? request_hash_(*command_) : request)) {
+    return refusal(409, "key_reused");
   }
-  const Reply reply = execute();
-  keys_.emplace({user, key}, KeyRow{std::move(request), reply, PurchaseId::parse(purchase)});
-  return reply;
-}
-
-Reply ReferenceLedger::run(const lottery::Hold& command) {
-  auto request = request_of({"hold", command.draw, command.sku, std::to_string(command.count),
-                             std::to_string(command.seen_version)});
-  return once(command.user, command.key, std::move(request), "", [&] { return hold(command); });
-}
-
-Reply ReferenceLedger::run(const lottery::Pay& command) {
-  auto request = request_of({"pay", command.purchase, command.card});
-  return once(command.user, command.key, std::move(request), command.purchase,
-              [&] { return pay(command); });
-}
-
-Reply ReferenceLedger::run(const lottery::Cancel& command) {
-  auto request = request_of({"cancel", command.purchase});
-  return once(command.user, command.key, std::move(request), command.purchase,
-              [&] { return cancel(command); });
+  if (row->reply.status == 202 && row->purchase) {
+    const auto payout = payouts_.find(*row->purchase);
+    return payout != payouts_.end() ? Reply{202, payout_text(payout->second)}
+                                    : view_reply(202, purchases_.at(*row->purchase));
+  }
+  return row->reply;
 }
 
 std::int64_t ReferenceLedger::copies_left(const std::string& id, const Draw& draw,
@@ -161,7 +160,7 @@ std::optional<ReferenceLedger::Offer> ReferenceLedger::offer(const std::string& 
   return sku == draw.sku ? std::optional(offer) : std::nullopt;
 }
 
-Reply ReferenceLedger::hold(const lottery::Hold& command) {
+Reply ReferenceLedger::execute(const lottery::Hold& command) {
   const Draw* const draw = this->draw(command.draw);
   const std::optional<Offer> offer =
       draw == nullptr ? std::nullopt : this->offer(command.draw, *draw, command.sku, command.count);
@@ -207,7 +206,7 @@ Reply ReferenceLedger::hold(const lottery::Hold& command) {
   return view_reply(201, purchase);
 }
 
-Reply ReferenceLedger::pay(const lottery::Pay& command) {
+Reply ReferenceLedger::execute(const lottery::Pay& command) {
   Purchase* const purchase = find_of(command.purchase, command.user);
   if (purchase == nullptr) {
     return refusal(404, "not_found");
@@ -237,33 +236,7 @@ std::optional<Reply> ReferenceLedger::refusal_to_pay(Purchase& purchase, bool by
   return !refused && is_over_limit(purchase, by_card) ? refusal(409, "over_limit") : refused;
 }
 
-Reply ReferenceLedger::run(const lottery::Spend& command) {
-  auto request = request_of({"spend", command.purchase});
-  return once(command.user, command.key, std::move(request), command.purchase,
-              [&] { return spend(command); });
-}
-
-// The reply to a payout names its place in the log.
-Reply ReferenceLedger::run(const lottery::Withdraw& command) {
-  auto request = request_of({"withdraw", std::to_string(command.amount), command.account});
-  return once(command.user, command.key, std::move(request), PurchaseId{index_, position_}.text(),
-              [&] { return withdraw(command); });
-}
-
-Reply ReferenceLedger::run(const lottery::SetLimit& command) {
-  auto request = request_of(
-      {"limit", command.kind, std::to_string(command.days), std::to_string(command.amount)});
-  return once(command.user, command.key, std::move(request), "",
-              [&] { return set_limit(command); });
-}
-
-Reply ReferenceLedger::run(const lottery::TakeBreak& command) {
-  auto request = request_of({"break", std::to_string(command.days)});
-  return once(command.user, command.key, std::move(request), "",
-              [&] { return take_break(command); });
-}
-
-Reply ReferenceLedger::spend(const lottery::Spend& command) {
+Reply ReferenceLedger::execute(const lottery::Spend& command) {
   Purchase* const purchase = find_of(command.purchase, command.user);
   if (purchase == nullptr) {
     return refusal(404, "not_found");
@@ -271,14 +244,18 @@ Reply ReferenceLedger::spend(const lottery::Spend& command) {
   if (const std::optional<Reply> refused = refusal_to_pay(*purchase, false)) {
     return *refused;
   }
-  const std::string wallet = account::wallet(command.user);
   if (balance_of(command.user) < purchase->price) {
     return refusal(402, "no_funds");
   }
-  books_.post({"balance:" + purchase->text, "money", wallet, account::suspense(purchase->text),
-               purchase->price});
-  confirm(*purchase);
+  pay_from(account::wallet(command.user), *purchase);
   return view_reply(200, *purchase);
+}
+
+void ReferenceLedger::pay_from(std::string_view payer, Purchase& purchase) {
+  purchase.paid_from = payer;
+  books_.post({"balance:" + purchase.text, "money", purchase.paid_from,
+               account::suspense(purchase.text), purchase.price});
+  confirm(purchase);
 }
 
 Reply ReferenceLedger::charge_card(Purchase& purchase, const lottery::Pay& command) {
@@ -296,7 +273,7 @@ Reply ReferenceLedger::charge_card(Purchase& purchase, const lottery::Pay& comma
   return view_reply(202, purchase);
 }
 
-Reply ReferenceLedger::cancel(const lottery::Cancel& command) {
+Reply ReferenceLedger::execute(const lottery::Cancel& command) {
   Purchase* const purchase = find_of(command.purchase, command.user);
   if (purchase == nullptr) {
     return refusal(404, "not_found");

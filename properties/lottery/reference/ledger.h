@@ -29,6 +29,7 @@
 #include "system/lottery/protocol/announcements.h"
 #include "system/lottery/protocol/dispatch.h"
 #include "system/lottery/protocol/ledger_call.h"
+#include "system/lottery/protocol/routes.h"
 
 namespace properties {
 
@@ -77,6 +78,7 @@ struct Purchase {
   std::string card;
   std::string pay_user;
   std::string pay_key;
+  std::string paid_from;  // the account that has paid in place of a card; empty: none
   std::vector<std::int64_t> tickets;
 };
 
@@ -221,9 +223,6 @@ class ReferenceLedger {
   Reply run(const lottery::DrawNumbers& command);
   Reply run(const lottery::PublishDraw& command);
   Reply run(const lottery::CorrectResult& command);
-  Reply run(const lottery::Hold& command);
-  Reply run(const lottery::Pay& command);
-  Reply run(const lottery::Cancel& command);
   Reply run(const lottery::ExpireHolds& command);
   Reply run(const lottery::CloseDraws& command);
   Reply run(const lottery::CloseDraw& command);
@@ -233,8 +232,6 @@ class ReferenceLedger {
   Reply run(const lottery::RecordSettlement& command);
   Reply run(const lottery::RecordWins& command);
   Reply run(const lottery::CreditPrizes& command);
-  Reply run(const lottery::Spend& command);
-  Reply run(const lottery::Withdraw& command);
   Reply run(const lottery::RecordPayout& command);
   Reply run(const lottery::EndBankCalls& command);
   Reply run(const lottery::UseProvider& command);
@@ -245,8 +242,6 @@ class ReferenceLedger {
   Reply run(const lottery::RefundPurchase& command);
   Reply run(const lottery::DecideDispute& command);
   Reply run(const lottery::ReturnPayout& command);
-  Reply run(const lottery::SetLimit& command);
-  Reply run(const lottery::TakeBreak& command);
   Reply run(const lottery::MarkAccount& command);
   Reply run(const lottery::SetRule& command);
   Reply run(const lottery::EndPayments& command);
@@ -262,18 +257,26 @@ class ReferenceLedger {
                              jobs_);
   }
 
-  template <class Execute>
-  Reply once(const std::string& user, const std::string& key, std::string request,
-             const std::string& purchase, Execute execute);
+  // The commands of users. Each is executed only once for its key.
+  template <lottery::UserCommand Command>
+  Reply run(const Command& command);
+  Reply execute(const lottery::Hold& command);
+  Reply execute(const lottery::Pay& command);
+  Reply execute(const lottery::Spend& command);
+  Reply execute(const lottery::Cancel& command);
+  Reply execute(const lottery::Withdraw& command);
+  Reply execute(const lottery::SetLimit& command);
+  Reply execute(const lottery::TakeBreak& command);
+
+  // Null if the key is new.
+  std::optional<Reply> earlier_reply(const std::string& user, const std::string& key,
+                                     const std::string& request) const;
   void end_sale(const std::set<std::string_view>& draws);
-  Reply hold(const lottery::Hold& command);
-  Reply pay(const lottery::Pay& command);
   Reply charge_card(Purchase& purchase, const lottery::Pay& command);
+  void pay_from(std::string_view payer,
+                Purchase& purchase);  // an account; it confirms the purchase
   // Null when the purchase can be paid now.
   std::optional<Reply> refusal_to_pay(Purchase& purchase, bool by_card);
-  Reply spend(const lottery::Spend& command);
-  Reply cancel(const lottery::Cancel& command);
-  Reply withdraw(const lottery::Withdraw& command);
 
   // reads.cc
   std::optional<Reply> read_of_user(const lottery::LedgerQuery& query) const;
@@ -284,8 +287,6 @@ class ReferenceLedger {
   // conduct.cc
   lottery::StandingView standing(const std::string& user) const;
   lottery::RulesView house_rules() const;
-  Reply set_limit(const lottery::SetLimit& command);
-  Reply take_break(const lottery::TakeBreak& command);
   std::optional<Reply> refusal_to_play(const std::string& user) const;
   bool is_over_limit(const Purchase& purchase, bool by_card) const;
   void count_play(const std::string& user, std::int64_t deposit, std::int64_t loss);

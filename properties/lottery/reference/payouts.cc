@@ -10,7 +10,7 @@ std::string ReferenceLedger::payout_text(const Payout& payout) const {
   return rpc::encode(lottery::PayoutView{payout.text, payout.user, payout.amount, payout.state});
 }
 
-Reply ReferenceLedger::withdraw(const lottery::Withdraw& command) {
+Reply ReferenceLedger::execute(const lottery::Withdraw& command) {
   if (command.amount <= 0 || command.account.empty()) {
     return refusal(400, "bad_request");
   }

@@ -25,10 +25,11 @@ class HoldDiscipline final : public Property {
 
 namespace {
 
-bool step_allowed(PurchaseState from, PurchaseState to) {
+bool step_allowed(PurchaseState from, PurchaseState to, bool is_by_card) {
   switch (from) {
     case PurchaseState::held:
-      return to == PurchaseState::charging || to == PurchaseState::expired;
+      return to == PurchaseState::charging || to == PurchaseState::expired ||
+             (to == PurchaseState::confirmed && !is_by_card);
     case PurchaseState::charging:
       return to == PurchaseState::confirmed || to == PurchaseState::held ||
              to == PurchaseState::failed || to == PurchaseState::abandoning;
@@ -43,7 +44,7 @@ bool step_allowed(PurchaseState from, PurchaseState to) {
 
 // The commands of one entry may move a purchase several steps, but the rows show only the first and
 // the last state. The steps in between come from the reference.
-bool path_allowed(const std::string& id, PurchaseState from, PurchaseState to,
+bool path_allowed(const std::string& id, PurchaseState from, PurchaseState to, bool is_by_card,
                   const Reference& reference) {
   std::optional<PurchaseState> at;
   for (const Folded& folded : reference.folded()) {
@@ -54,7 +55,7 @@ bool path_allowed(const std::string& id, PurchaseState from, PurchaseState to,
       if (!at && change.from != from) {
         return false;
       }
-      if (!step_allowed(*change.from, change.to)) {
+      if (!step_allowed(*change.from, change.to, is_by_card)) {
         return false;
       }
       at = change.to;
@@ -92,12 +93,10 @@ void HoldDiscipline::row(simnet::Time at, const PurchaseRow& row, const Referenc
   const PurchaseState before =
       std::exchange(last_.try_emplace(row.id, *state).first->second, *state);
   if (before != *state) {
-    // A free purchase moves no money, however it is paid.
-    const bool from_balance =
-        *state == PurchaseState::confirmed &&
-        (row.price == 0 || reference.state().books().transfer("balance:" + row.id) != nullptr);
-    expect(from_balance || step_allowed(before, *state) ||
-               path_allowed(row.id, before, *state, reference),
+    const Purchase* const known = reference.state().purchase(row.id);
+    const bool is_by_card = known == nullptr || known->paid_from.empty();
+    expect(step_allowed(before, *state, is_by_card) ||
+               path_allowed(row.id, before, *state, is_by_card, reference),
            at, "purchase {} went from {} to {} in entry {}", row.id, name(before), row.state,
            as_entry(reference.applied_index()));
   }

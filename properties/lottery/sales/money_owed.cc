@@ -16,6 +16,14 @@
 #include "system/lottery/protocol/money.h"
 
 namespace properties {
+namespace {
+
+// These accounts say where the money is, and not whose it is.
+bool stands_for_the_bank(std::string_view id) {
+  return id == account::kSettled || id == "FEES" || account::kind(id) == "CLEARING";
+}
+
+}  // namespace
 
 class MoneyOwed final : public OccasionalProperty {
  public:
@@ -110,7 +118,7 @@ void MoneyOwed::at_end(const FinalState& final, const Reference& /*reference*/) 
       statements.try_emplace(user);
       balances[user] += sums.free();
       of_users += sums.free();
-    } else if (sums.ledger == "money" && id != account::kSettled && id != "FEES") {
+    } else if (sums.ledger == "money" && !stands_for_the_bank(id)) {
       of_operator += sums.balance();
     }
   }

@@ -35,8 +35,9 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
   if (!state || !terminal(*state)) {
     return;
   }
-  const bool from_balance = reference.state().books().transfer("balance:" + row.id) != nullptr;
-  const std::int64_t due = *state == PurchaseState::confirmed && !from_balance ? row.price : 0;
+  const Purchase* const known = reference.state().purchase(row.id);
+  const bool is_by_card = known == nullptr || known->paid_from.empty();
+  const std::int64_t due = *state == PurchaseState::confirmed && is_by_card ? row.price : 0;
   const BankTotal bank = reference.bank_of(row.id);
   const auto& payments = reference.state().payments();
   if (!reference.sees_provider() &&
@@ -57,7 +58,7 @@ void SettlementOfPurchases::check_money(simnet::Time at, const PurchaseRow& row,
     return about(row) + ", priced " + lottery::money(row.price) + ", but the bank holds " +
            lottery::money(bank.net()) + ": captured " + lottery::money(bank.captured) + " in " +
            std::to_string(bank.charges) + " charges, refunded " + std::to_string(bank.refunded) +
-           (from_balance ? "; it was paid from the balance" : "") +
+           (is_by_card ? "" : "; it was paid from " + known->paid_from) +
            (refund != payments.end() ? "; the ledger's refund is " + refund->second.state : "");
   });
 }

@@ -24,27 +24,12 @@ struct CardTotal {
 
 }  // namespace
 
-void Statements::add(const lottery::Command& request, const lottery::CommandReply& response,
-                     const std::string& place) {
-  constexpr std::int64_t kFirstRefusal = 300;
-  if (response.status < kFirstRefusal) {
-    std::visit(
-        [&](const auto& command) { this->note(command, {.response = response, .place = place}); },
-        request);
-  }
-}
-
-void Statements::add(const lottery::BankMoved& row) {
-  rows_.emplace(row.movement.empty()
-                    ? std::string(lottery::kBankRowPrefix) + std::to_string(row.sequence)
-                    : row.movement,
-                row);
-}
-
+template <>
 void Statements::note(const lottery::OpenDraw& /*open*/, const Request& request) {
   note_price(request);
 }
 
+template <>
 void Statements::note(const lottery::AmendDraw& /*amend*/, const Request& request) {
   note_price(request);
 }
@@ -56,23 +41,28 @@ void Statements::note_price(const Request& request) {
 }
 
 // Purchases and payouts are named after the place of their request.
+template <>
 void Statements::note(const lottery::Hold& hold, const Request& request) {
   orders_["p" + request.place] = {.user = hold.user, .ticket_price = prices_[hold.draw]};
 }
 
+template <>
 void Statements::note(const lottery::Withdraw& withdraw, const Request& request) {
   payees_["w" + request.place] = withdraw.user;
 }
 
 // The user keeps the tickets, and is owed whatever was paid for them.
+template <>
 void Statements::note(const lottery::RefundPurchase& refund, const Request& /*request*/) {
   orders_[refund.purchase].ticket_price = 0;
 }
 
+template <>
 void Statements::note(const lottery::CorrectBalance& correction, const Request& /*request*/) {
   corrections_.try_emplace({correction.customer, correction.id}, correction.amount);
 }
 
+template <>
 void Statements::note(const lottery::DecideDispute& decision, const Request& request) {
   if (const auto dispute = rpc::try_decode<lottery::DisputeView>(request.response.body)) {
     taken_back_.try_emplace(
@@ -81,8 +71,26 @@ void Statements::note(const lottery::DecideDispute& decision, const Request& req
   }
 }
 
+template <>
 void Statements::note(const lottery::SettleStray& settlement, const Request& /*request*/) {
   settled_.try_emplace(settlement.movement, settlement.customer);
+}
+
+void Statements::add(const lottery::Command& request, const lottery::CommandReply& response,
+                     const std::string& place) {
+  constexpr std::int64_t kFirstRefusal = 300;
+  if (response.status < kFirstRefusal) {
+    std::visit(
+        [&](const auto& command) { this->note(command, {.response = response, .place = place}); },
+        request);
+  }
+}
+
+void Statements::add(const lottery::BankMoved& row) {
+  const std::string id = row.movement.empty()
+                             ? std::string(lottery::kBankRowPrefix) + std::to_string(row.sequence)
+                             : row.movement;
+  rows_.try_emplace({id, row.key}, row);
 }
 
 bool Statements::is_matched(const lottery::BankMoved& row) const {
@@ -91,8 +99,8 @@ bool Statements::is_matched(const lottery::BankMoved& row) const {
 
 std::int64_t Statements::at_bank() const {
   std::int64_t sum = 0;
-  for (const auto& [id, row] : rows_) {
-    sum += is_matched(row) || settled_.contains(id) ? inflow_of(row) : 0;
+  for (const auto& [name, row] : rows_) {
+    sum += is_matched(row) || settled_.contains(name.first) ? inflow_of(row) : 0;
   }
   return sum;
 }
@@ -100,7 +108,7 @@ std::int64_t Statements::at_bank() const {
 std::map<std::string, Statement> Statements::of_users(store::Database& results) const {
   std::map<std::string, Statement> all;
   std::map<std::string, CardTotal> cards;  // by purchase
-  for (const auto& [id, row] : rows_) {
+  for (const auto& [name, row] : rows_) {
     if (const auto payee = payees_.find(row.reference); payee != payees_.end()) {
       all[payee->second].paid_out -= inflow_of(row);
     } else if (orders_.contains(row.reference) && row.kind.starts_with("dispute")) {
@@ -108,7 +116,7 @@ std::map<std::string, Statement> Statements::of_users(store::Database& results) 
     } else if (orders_.contains(row.reference)) {
       cards[row.reference].kept += inflow_of(row);
       cards[row.reference].has_failed_refund |= row.kind == "refund_failure";
-    } else if (const auto settled = settled_.find(id);
+    } else if (const auto settled = settled_.find(name.first);
                settled != settled_.end() && !settled->second.empty()) {
       all[settled->second].adjusted += inflow_of(row);
     }

@@ -3,8 +3,8 @@
 // published prices and prizes. It uses neither the ledger's transfers nor the reference, so it does
 // not share their design errors.
 //
-// Each cause of money has one overload of note(). A new way to pay, or to get money, needs one
-// more.
+// Each cause of money has one specialization of note() in statements.cc. A new way to pay, or to
+// get money, needs one more.
 #pragma once
 
 #include <cstdint>
@@ -60,16 +60,9 @@ class Statements {
     std::int64_t amount = 0;
   };
 
-  template <class Other>
-  void note(const Other& /*command*/, const Request& /*request*/) {}
-  void note(const lottery::OpenDraw& open, const Request& request);
-  void note(const lottery::AmendDraw& amend, const Request& request);
-  void note(const lottery::Hold& hold, const Request& request);
-  void note(const lottery::RefundPurchase& refund, const Request& request);
-  void note(const lottery::Withdraw& withdraw, const Request& request);
-  void note(const lottery::CorrectBalance& correction, const Request& request);
-  void note(const lottery::DecideDispute& decision, const Request& request);
-  void note(const lottery::SettleStray& settlement, const Request& request);
+  // An accepted request. By default it causes no money.
+  template <class Command>
+  void note(const Command& /*command*/, const Request& /*request*/) {}
 
   void note_price(const Request& request);
   bool is_matched(const lottery::BankMoved& row) const;
@@ -77,7 +70,9 @@ class Statements {
   std::map<std::string, std::int64_t> prices_;      // by draw, as last published
   std::map<std::string, Order> orders_;             // by purchase
   std::map<std::string, std::string> payees_;       // by payout
-  std::map<std::string, lottery::BankMoved> rows_;  // by the id under which staff settle them
+  // By the id under which staff settle them, and their key. A bank that has lost its disk uses the
+  // same ids again.
+  std::map<std::pair<std::string, std::string>, lottery::BankMoved> rows_;
   std::map<std::string, std::string> settled_;      // for whom, by that id
   std::map<std::string, Adjustment> taken_back_;    // by dispute
   std::map<std::pair<std::string, std::string>, std::int64_t> corrections_;  // by user and id

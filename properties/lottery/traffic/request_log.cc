@@ -9,21 +9,10 @@
 #include <tuple>
 
 #include "properties/lottery/evidence/property.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/traffic/events.h"
 
 namespace properties {
-namespace {
-
-// The operation that a request to this path asks for, as ClientReplied names it.
-std::string operation_at(const std::string& target) {
-  const std::string last = target.substr(target.rfind('/') + 1);
-  if (last == "holds") {
-    return "hold";
-  }
-  return last == "payouts" ? "withdraw" : last;
-}
-
-}  // namespace
 
 class RequestLog final : public OccasionalProperty {
  public:
@@ -33,7 +22,8 @@ class RequestLog final : public OccasionalProperty {
     } else if (!has_edges_) {
       return;
     } else if (const auto* served = event.as<lottery::RequestServed>()) {
-      lines_.emplace(served->user, served->key, operation_at(served->target), served->status);
+      lines_.emplace(served->user, served->key, lottery::command_type_at(served->target),
+                     served->status);
     } else if (const auto* got = event.as<lottery::ClientReplied>()) {
       expect(lines_.contains({got->user, got->key, got->operation, got->status}), at,
              "{} is answered {} to {} {}, and no edge has logged that", got->user, got->status,

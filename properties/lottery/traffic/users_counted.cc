@@ -64,6 +64,9 @@ void UsersCounted::on_event(simnet::Time at, const env::EventRef& event, const E
     asked_[intent->user] = at;
   } else if (const auto* withdrawal = event.as<lottery::WithdrawalAsked>()) {
     asked_[withdrawal->user] = at;
+  } else if (const auto* said = event.as<lottery::PageStatus>();
+             said != nullptr && said->status == "pending") {
+    asked_[said->user] = at;
   } else if (const auto* repeated = event.as<lottery::UserRepeated>()) {
     asked_[repeated->user] = at;
   } else if (const auto* saw = event.as<lottery::ClientSaw>()) {

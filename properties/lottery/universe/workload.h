@@ -51,4 +51,8 @@ faults::Json to_json(const Workload& workload);
 Workload workload_from_json(const faults::Json& json, const std::string& where,
                             const Scenario& scenario);
 
+// Whether Intent::posts may have this path. Reservations, payments by card and payouts have members
+// of their own, because the browser does more for them than send a request.
+bool may_be_posted(std::string_view path);
+
 }  // namespace properties

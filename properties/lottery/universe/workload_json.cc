@@ -6,7 +6,7 @@
 #include "faults/fault.h"
 #include "properties/lottery/universe/workload.h"
 #include "system/input/format.h"
-#include "system/lottery/protocol/messages.h"
+#include "system/lottery/protocol/routes.h"
 
 namespace properties {
 namespace {
@@ -89,6 +89,39 @@ std::vector<Try> read_tries(Fields& fields, const std::string& where) {
   return tries;
 }
 
+enum class Sender : std::uint8_t { user, staff };
+
+// The member "posts". The command's own description decides what is valid.
+lottery::Post read_post(Fields& outer, Sender sender) {
+  Fields fields(outer.object("posts"), outer.path("posts"));
+  lottery::Post post{.path = fields.text("path"),
+                     .body = fields.has("body") ? fields.object("body").dump() : "{}"};
+  fields.finish();
+  std::optional<lottery::Command> command;
+  try {
+    command = sender == Sender::user ? lottery::user_command_at(post.path, post.body, "", "")
+                                     : lottery::staff_command_at(post.path, post.body);
+  } catch (const rpc::CodecError& error) {
+    fields.fail("body", fmt::format("the members of the command ({})", error.what()));
+  }
+  if (!command) {
+    fields.fail("path",
+                sender == Sender::user
+                    ? "the path of a command of users, such as /v1/purchases/{purchase}/spend"
+                    : "the path of a command of staff, such as /mark");
+  }
+  if (!may_be_posted(post.path)) {
+    fields.fail("path",
+                "a path other than those of holds, card payments and payouts; use tickets, tries "
+                "or withdraws for them");
+  }
+  return post;
+}
+
+Json to_json(const lottery::Post& post) {
+  return {{"path", post.path}, {"body", Json::parse(post.body)}};
+}
+
 // `after`: the number of the intent before, which it must exceed.
 lottery::Intent read_intent(Fields fields, const std::string& where, std::int64_t after,
                             std::int64_t draws) {
@@ -101,6 +134,8 @@ lottery::Intent read_intent(Fields fields, const std::string& where, std::int64_
   intent.at_ms = fields.integer_or("at_ms", 0, 0, faults::kDay_ms);
   if (fields.has("withdraws")) {
     intent.withdraws = fields.integer("withdraws", -kAmountMax, kAmountMax);
+  } else if (fields.has("posts")) {
+    intent.posts = read_post(fields, Sender::user);
   }
   intent.tickets = fields.integer_or("tickets", 1, 1, kTicketsMax);
   intent.draw = fields.integer_or("draw", 1, 1, draws);
@@ -150,6 +185,9 @@ lottery::StaffStep read_step(Fields fields, const std::set<std::string>& users) 
   if (step.has_amount()) {
     step.amount = fields.integer("amount", -kAmountMax, kAmountMax);
   }
+  if (step.deed == lottery::StaffDeed::post) {
+    step.posts = read_post(fields, Sender::staff);
+  }
   fields.finish();
   return step;
 }
@@ -160,6 +198,9 @@ Json to_json(const lottery::StaffStep& step) {
   put_unless(json, "user", step.user, "");
   if (step.has_amount()) {
     json["amount"] = step.amount;
+  }
+  if (step.deed == lottery::StaffDeed::post) {
+    json["posts"] = to_json(step.posts);
   }
   return json;
 }
@@ -192,6 +233,9 @@ Json to_json(const lottery::Intent& intent) {
   put_unless(json, "think_ms", intent.think_ms, 0);
   put_unless(json, "at_ms", intent.at_ms, 0);
   put(json, "withdraws", intent.withdraws);
+  if (intent.posts) {
+    json["posts"] = to_json(*intent.posts);
+  }
   put_unless(json, "tickets", intent.tickets, 1);
   put_unless(json, "draw", intent.draw, 1);
   put_unless(json, "choice", intent.choice, "");
@@ -223,6 +267,12 @@ std::set<std::string> names_of(const Scenario& scenario) {
 }
 
 }  // namespace
+
+bool may_be_posted(std::string_view path) {
+  const std::string_view type = lottery::command_type_at(path);
+  return type != lottery::Hold::kType && type != lottery::Pay::kType &&
+         type != lottery::Withdraw::kType;
+}
 
 Json to_json(const Workload& workload) {
   Json json = Json::object();

@@ -7,6 +7,7 @@
 
 #include "system/lottery/page/assets.h"
 #include "system/lottery/protocol/refusals.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 #include "system/traffic/health_checks.h"
@@ -191,23 +192,8 @@ env::awaitable<rpc::HttpResponse> App::answer(rpc::HttpRequest request) {
     if (post && !keyed) {
       co_return bad_request();
     }
-    if (post && request.target == kHoldsPath) {
-      co_return co_await hold(std::move(request));
-    }
-    if (post && path.size() == 4 && path[1] == "purchases" && path[3] == "pay") {
-      co_return co_await pay(std::move(request), path[2]);
-    }
-    if (post && path.size() == 4 && path[1] == "purchases" && path[3] == "spend") {
-      co_return co_await spend(std::move(request), path[2]);
-    }
-    if (post && path.size() == 4 && path[1] == "purchases" && path[3] == "cancel") {
-      co_return co_await cancel(std::move(request), path[2]);
-    }
-    if (post && (request.target == "/v1/limits" || request.target == "/v1/breaks")) {
-      co_return co_await restrain(std::move(request));
-    }
-    if (post && path.size() == 2 && path[1] == "payouts") {
-      co_return co_await pay_out(std::move(request));
+    if (post && !command_type_at(request.target).empty()) {
+      co_return co_await order(std::move(request));
     }
   }
   co_return no_such_route();

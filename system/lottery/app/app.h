@@ -2,21 +2,16 @@
 // loses nothing.
 //
 //   GET  /v1/draws/{id}                          what is on sale
-//   POST /v1/holds          (key, user)          reserve tickets
-//   POST /v1/purchases/{id}/pay     (key, user)  pay a reservation
-//   POST /v1/purchases/{id}/spend   (key, user)  pay it from the balance
-//   POST /v1/purchases/{id}/cancel  (key, user)  give it up
-//   GET  /v1/purchases/{id}         (user)       its state
+//   POST the kPath of a command     (key, user)  protocol/routes.h; such as /v1/holds
+//   GET  /v1/purchases/{id}         (user)       the state of a purchase
 //   GET  /v1/results/{draw}                      numbers and prizes, once they are published
 //   GET  /v1/balance                (user)       what he has won and not spent
 //   GET  /v1/history[/{earlier}]    (user)       his notifications, page by page: HistoryView
 //   GET  /v1/sales                               whether staff or a restore have stopped them
-//   POST /v1/payouts                (key, user)  have it paid out
 //   GET  /v1/payouts/{id}           (user)       whether the money has arrived
 //   GET  /v1/purchases/{id}/confirmation (user)  where he has to go to pay: ConfirmationView
 //   GET  /v1/purchases              (user)       those that are reserved or being paid
 //   GET  /v1/standing               (user)       ConductView, with "yes" for the notes of staff
-//   POST /v1/limits, /v1/breaks     (key, user)  LimitRequest, BreakRequest
 //   *    /v1/staff/...              (user)       the back office (payments/desk.h)
 //   POST /v1/payment-events                      a payment provider tells what has happened
 //   POST /v1/bank-events                         the bank tells what it could not answer
@@ -93,17 +88,15 @@ class App {
   env::awaitable<rpc::HttpResponse> handle(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> answer(rpc::HttpRequest request);
   static rpc::HttpResponse asset(const std::string& path);
-  env::awaitable<rpc::HttpResponse> hold(rpc::HttpRequest request);
-  env::awaitable<rpc::HttpResponse> pay(rpc::HttpRequest request, std::string purchase);
-  env::awaitable<rpc::HttpResponse> cancel(rpc::HttpRequest request, std::string purchase);
-  env::awaitable<rpc::HttpResponse> spend(rpc::HttpRequest request, std::string purchase);
-  env::awaitable<rpc::HttpResponse> pay_out(rpc::HttpRequest request);
+  // REQUIRES: users post a command to the request's path.
+  env::awaitable<rpc::HttpResponse> order(rpc::HttpRequest request);
+  env::awaitable<rpc::HttpResponse> pay(Pay payment, env::Instant deadline);
+  env::awaitable<rpc::HttpResponse> pay_out(Withdraw payout, env::Instant deadline);
   env::awaitable<rpc::HttpResponse> note_bank_event(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> confirmation(rpc::HttpRequest request, std::string purchase);
   static rpc::HttpResponse bad_request();
   std::optional<Freshness> freshness_of(const rpc::HttpRequest& request) const;
   rpc::HttpResponse from_ledger(env::Result<LedgerReply> reply) const;
-  env::awaitable<rpc::HttpResponse> restrain(rpc::HttpRequest request);
   env::awaitable<rpc::HttpResponse> read(rpc::HttpRequest request, std::string kind,
                                          std::string id);
   env::awaitable<rpc::HttpResponse> session(rpc::HttpRequest request, std::string id);

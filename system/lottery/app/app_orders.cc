@@ -5,6 +5,7 @@
 
 #include "system/lottery/app/app.h"
 #include "system/lottery/protocol/bank_facts.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
@@ -19,34 +20,38 @@ constexpr int kPaymentIsOpen = 202;  // the status of a payment that the bank ha
 
 }  // namespace
 
-env::awaitable<rpc::HttpResponse> App::hold(rpc::HttpRequest request) {
-  const auto decoded = rpc::try_decode<HoldRequest>(request.body);
-  if (!decoded) {
+env::awaitable<rpc::HttpResponse> App::order(rpc::HttpRequest request) {
+  std::string user = request.header(kUserHeader);
+  Command command;
+  try {
+    command =
+        user_command_at(request.target, request.body, user, request.header(kKeyHeader)).value();
+  } catch (const rpc::CodecError&) {
     co_return bad_request();
   }
-  const HoldRequest& body = *decoded;
-  Command command =
-      Hold{request.header(kUserHeader), request.header(kKeyHeader), body.draw, body.sku, body.count,
-           body.seen_available,         body.seen_version};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
+  if (auto* const payment = std::get_if<Pay>(&command)) {
+    co_return co_await pay(std::move(*payment), request.deadline);
+  }
+  if (auto* const payout = std::get_if<Withdraw>(&command)) {
+    co_return co_await pay_out(std::move(*payout), request.deadline);
+  }
+  env::awaitable<env::Result<LedgerReply>> proposing =
+      std::holds_alternative<TakeBreak>(command)
+          ? ledger_.restrain(std::move(command), std::move(user), request.deadline)
+          : ledger_.propose(std::move(command), request.deadline);
+  env::Result<LedgerReply> reply = co_await std::move(proposing);
   co_return from_ledger(std::move(reply));
 }
 
-env::awaitable<rpc::HttpResponse> App::pay(rpc::HttpRequest request, std::string purchase) {
-  auto body = rpc::try_decode<PayRequest>(request.body);
-  if (!body) {
-    co_return bad_request();
-  }
-  const std::string user = request.header(kUserHeader);
-  const std::string key = request.header(kKeyHeader);
-  const bool goes_to_provider = bank_caller_.hear && body->card == kAtProvider;
-  Command command = Pay{user, key, purchase, std::move(body->card)};
-  env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), request.deadline);
+env::awaitable<rpc::HttpResponse> App::pay(Pay payment, env::Instant deadline) {
+  const bool goes_to_provider = bank_caller_.hear && payment.card == kAtProvider;
+  Command command = payment;
+  env::Result<LedgerReply> reply = co_await propose_payment(std::move(command), deadline);
   if (reply && reply->status == kPaymentIsOpen && bank_caller_.begin_checkout) {
-    bank_caller_.begin_checkout(std::move(purchase));
+    bank_caller_.begin_checkout(std::move(payment.purchase));
   }
   if (reply && reply->status == kPaymentIsOpen && !goes_to_provider) {
-    reply = co_await outcome(user, key, std::move(*reply), request.deadline);
+    reply = co_await outcome(payment.user, payment.key, std::move(*reply), deadline);
   }
   co_return from_ledger(std::move(reply));
 }
@@ -101,13 +106,6 @@ env::awaitable<rpc::HttpResponse> App::confirmation(rpc::HttpRequest request,
   co_return from_ledger(std::move(reply));
 }
 
-env::awaitable<rpc::HttpResponse> App::cancel(rpc::HttpRequest request, std::string purchase) {
-  Command command =
-      Cancel{request.header(kUserHeader), request.header(kKeyHeader), std::move(purchase)};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
 // What the bank says is a fact about its key, however often and in whatever order it comes.
 env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request) {
   const auto event = rpc::try_decode_known<BankEvent>(request.body);
@@ -120,45 +118,14 @@ env::awaitable<rpc::HttpResponse> App::note_bank_event(rpc::HttpRequest request)
   co_return from_ledger(std::move(reply));
 }
 
-env::awaitable<rpc::HttpResponse> App::spend(rpc::HttpRequest request, std::string purchase) {
-  Command command =
-      Spend{request.header(kUserHeader), request.header(kKeyHeader), std::move(purchase)};
-  env::Result<LedgerReply> reply = co_await ledger_.propose(std::move(command), request.deadline);
-  co_return from_ledger(std::move(reply));
-}
-
-env::awaitable<rpc::HttpResponse> App::restrain(rpc::HttpRequest request) {
-  const std::string user = request.header(kUserHeader);
-  const std::string key = request.header(kKeyHeader);
-  Command command;
-  try {
-    if (request.target == "/v1/breaks") {
-      command = TakeBreak{user, key, rpc::decode<BreakRequest>(request.body).days};
-    } else {
-      const auto body = rpc::decode<LimitRequest>(request.body);
-      command = SetLimit{user, key, body.kind, body.days, body.amount};
-    }
-  } catch (const rpc::CodecError&) {
-    co_return bad_request();
-  }
-  env::awaitable<env::Result<LedgerReply>> proposing =
-      std::holds_alternative<TakeBreak>(command) ? ledger_.restrain(command, user, request.deadline)
-                                                 : ledger_.propose(command, request.deadline);
-  env::Result<LedgerReply> reply = co_await std::move(proposing);
-  co_return from_ledger(std::move(reply));
-}
-
 // Does not wait for the bank: the user sees at once that the money has left his balance.
-env::awaitable<rpc::HttpResponse> App::pay_out(rpc::HttpRequest request) {
-  auto body = rpc::try_decode<WithdrawalRequest>(request.body);
+env::awaitable<rpc::HttpResponse> App::pay_out(Withdraw payout, env::Instant deadline) {
   // The ledger refuses an empty account, but not one of spaces.
-  if (!body ||
-      (!body->account.empty() && body->account.find_first_not_of(" \t\r\n") == std::string::npos)) {
+  if (!payout.account.empty() && payout.account.find_first_not_of(" \t\r\n") == std::string::npos) {
     co_return bad_request();
   }
-  Command command = Withdraw{request.header(kUserHeader), request.header(kKeyHeader), body->amount,
-                             std::move(body->account)};
-  co_return from_ledger(co_await propose_payment(std::move(command), request.deadline));
+  Command command = std::move(payout);
+  co_return from_ledger(co_await propose_payment(std::move(command), deadline));
 }
 
 }  // namespace lottery

@@ -7,6 +7,7 @@
 
 #include "system/lottery/accounts/guard.h"
 #include "system/lottery/protocol/events.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/lottery/web/forms.h"
 #include "system/probe/probe.h"
@@ -88,32 +89,16 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
   if (is_signed_with_blanks(request.body)) {
     co_return desk_error(400, "bad_request", "Please give a name and a reason, in words.");
   }
-  Command command;
+  std::optional<Command> command;
   std::optional<Correction> correction;
   std::optional<AccountReset> resetting;
   try {
-    if (asked == "POST /mark") {
-      command = rpc::decode<MarkAccount>(request.body);
-    } else if (asked == "POST /rule") {
-      command = rpc::decode<SetRule>(request.body);
-    } else if (asked == "POST /correct") {
+    if (asked == "POST /correct") {
       correction = rpc::decode<Correction>(request.body);
-    } else if (asked == "POST /refund") {
-      command = rpc::decode<RefundPurchase>(request.body);
-    } else if (asked == "POST /decide") {
-      command = rpc::decode<DecideDispute>(request.body);
-    } else if (asked == "POST /return") {
-      command = rpc::decode<ReturnPayout>(request.body);
-    } else if (asked == "POST /balance") {
-      command = rpc::decode<CorrectBalance>(request.body);
-    } else if (asked == "POST /settle") {
-      command = rpc::decode<SettleStray>(request.body);
-    } else if (asked == "POST /confirm-restore") {
-      command = rpc::decode<ConfirmRestore>(request.body);
     } else if (asked == "POST /reset") {
       resetting = rpc::decode<AccountReset>(request.body);
-    } else {
-      co_return desk_error(404, "no_such_route", "There is nothing at this path for this method.");
+    } else if (request.method == "POST") {
+      command = staff_command_at(request.target, request.body);
     }
   } catch (const rpc::CodecError& error) {
     co_return desk_error(400, "bad_request", error.what());
@@ -125,7 +110,10 @@ env::awaitable<rpc::HttpResponse> Desk::handle(rpc::HttpRequest request) {
     std::string key = request.header(kKeyHeader);
     co_return co_await reset(std::move(*resetting), std::move(key));
   }
-  co_return co_await carry_out(std::move(command));
+  if (!command) {
+    co_return desk_error(404, "no_such_route", "There is nothing at this path for this method.");
+  }
+  co_return co_await carry_out(std::move(*command));
 }
 
 env::awaitable<rpc::HttpResponse> Desk::carry_out(Command command) {

@@ -20,6 +20,7 @@
 //   POST /settle             SettleStray, not to his own balance                  manager
 //   POST /reset              AccountReset, not of the staff; answers a ResetCode  manager
 //   POST /confirm-restore    ConfirmRestore; answers a RestoreConfirmed           operators only
+//   POST the kDeskPath of any other command (protocol/routes.h)                   manager
 //
 // Staff whose own account is blocked may do nothing.
 //

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <optional>
 
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/rules/books.h"
 #include "system/lottery/rules/games.h"
 
@@ -29,6 +30,19 @@ bool is_command_of(const Command& command) {
   return (std::holds_alternative<Kinds>(command) || ...);
 }
 
+// Whatever a user does to a purchase may move its price, except to cancel it.
+bool may_pay_for_purchase(const Command& command) {
+  return std::visit(
+      []<class Kind>(const Kind& /*known*/) {
+        if constexpr (UserCommand<Kind>) {
+          return names_a_purchase(Kind::kPath) && !std::is_same_v<Kind, Cancel>;
+        } else {
+          return false;
+        }
+      },
+      command);
+}
+
 // Null: it posts nothing, or passes on only what the watched accounts have counted already.
 std::optional<Posting> posting_of(const Command& command) {
   if (const auto* draw = std::get_if<OpenDraw>(&command)) {
@@ -38,7 +52,7 @@ std::optional<Posting> posting_of(const Command& command) {
                    .total_max = kTotalToBeginMax,
                    .concerns_series = true};
   }
-  if (is_command_of<Pay, Spend, RefundPurchase>(command)) {
+  if (may_pay_for_purchase(command) || is_command_of<RefundPurchase>(command)) {
     return Posting{kPurchasePriceMax, kTotalToBeginMax};
   }
   if (is_command_of<CorrectBalance>(command)) {

@@ -17,8 +17,10 @@ inline constexpr std::int64_t kLongestBreak_days = 36'500;       // which is for
 // `days`: 1, 7 or 30. The reply is the Limit.
 struct SetLimit {
   static constexpr std::string_view kType = "set_limit";
-  std::string user;
-  std::string key;
+  static constexpr int kFormat = 4;
+  static constexpr std::string_view kPath = "/v1/limits";
+  std::string user = {};
+  std::string key = {};
   std::string kind;
   std::int64_t days = 0;
   std::int64_t amount = 0;  // minor units
@@ -28,8 +30,10 @@ BOOST_DESCRIBE_STRUCT(SetLimit, (), (user, key, kind, days, amount))
 // He buys nothing for so long. Nobody can shorten that.
 struct TakeBreak {
   static constexpr std::string_view kType = "take_break";
-  std::string user;
-  std::string key;
+  static constexpr int kFormat = 4;
+  static constexpr std::string_view kPath = "/v1/breaks";
+  std::string user = {};
+  std::string key = {};
   std::int64_t days = 0;
 };
 BOOST_DESCRIBE_STRUCT(TakeBreak, (), (user, key, days))
@@ -38,11 +42,13 @@ BOOST_DESCRIBE_STRUCT(TakeBreak, (), (user, key, days))
 // The reply is the StandingView.
 struct MarkAccount {
   static constexpr std::string_view kType = "mark_account";
+  static constexpr int kFormat = 4;
+  static constexpr std::string_view kDeskPath = "/mark";
   std::string customer;
   std::string mark;
   std::string value;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(MarkAccount, (), (customer, mark, value, staff, reason))
 
@@ -50,16 +56,19 @@ BOOST_DESCRIBE_STRUCT(MarkAccount, (), (customer, mark, value, staff, reason))
 // limits and breaks, which is shorter than 86,400 only in universes. The reply is the RulesView.
 struct SetRule {
   static constexpr std::string_view kType = "set_rule";
+  static constexpr int kFormat = 4;
+  static constexpr std::string_view kDeskPath = "/rule";
   std::string rule;
   std::int64_t value = 0;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(SetRule, (), (rule, value, staff, reason))
 
 // Gives up the payments that somebody has under way, if they are on a break or blocked.
 struct EndPayments {
   static constexpr std::string_view kType = "end_payments";
+  static constexpr int kFormat = 5;
   std::string customer;
 };
 BOOST_DESCRIBE_STRUCT(EndPayments, (), (customer))
@@ -111,20 +120,6 @@ struct ConductView {
   RulesView rules;
 };
 BOOST_DESCRIBE_STRUCT(ConductView, (), (standing, rules))
-
-// POST /v1/limits
-struct LimitRequest {
-  std::string kind;
-  std::int64_t days = 0;
-  std::int64_t amount = 0;
-};
-BOOST_DESCRIBE_STRUCT(LimitRequest, (), (kind, days, amount))
-
-// POST /v1/breaks
-struct BreakRequest {
-  std::int64_t days = 0;
-};
-BOOST_DESCRIBE_STRUCT(BreakRequest, (), (days))
 
 // Both views are kept as sessions of kLedgerItself. No path can name an id with a slash.
 inline constexpr std::string_view kRulesNote = "conduct/";

@@ -15,11 +15,13 @@ inline constexpr std::int64_t kMaxCorrection = 1'000'000'000'000;  // minor unit
 // customer. The reply is the BalanceView.
 struct CorrectBalance {
   static constexpr std::string_view kType = "correct_balance";
+  static constexpr int kFormat = 5;
+  static constexpr std::string_view kDeskPath = "/balance";
   std::string customer;
   std::string id;
   std::int64_t amount = 0;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(CorrectBalance, (), (customer, id, amount, staff, reason))
 
@@ -44,6 +46,7 @@ inline constexpr std::string_view kBankRowPrefix = "bank-row-";
 // Adds to what waits for staff, with the members of a StrayView.
 struct RecordStray {
   static constexpr std::string_view kType = "record_stray";
+  static constexpr int kFormat = 5;
   std::string movement;
   std::string kind;
   std::string payment;
@@ -56,10 +59,12 @@ BOOST_DESCRIBE_STRUCT(RecordStray, (), (movement, kind, payment, object, amount)
 // SettledStray.
 struct SettleStray {
   static constexpr std::string_view kType = "settle_stray";
+  static constexpr int kFormat = 5;
+  static constexpr std::string_view kDeskPath = "/settle";
   std::string movement;
   std::string customer;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(SettleStray, (), (movement, customer, staff, reason))
 
@@ -84,13 +89,16 @@ inline constexpr std::string_view kRestoreTimeNote = "restore-time/";
 // or paid out until ConfirmRestore. The reply to both is the RulesView.
 struct MarkRestored {
   static constexpr std::string_view kType = "mark_restored";
+  static constexpr int kFormat = 5;
 };
 BOOST_DESCRIBE_STRUCT(MarkRestored, (), ())
 
 struct ConfirmRestore {
   static constexpr std::string_view kType = "confirm_restore";
-  std::string staff;
-  std::string reason;
+  static constexpr int kFormat = 5;
+  static constexpr std::string_view kDeskPath = "/confirm-restore";
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(ConfirmRestore, (), (staff, reason))
 

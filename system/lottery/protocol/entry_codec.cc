@@ -8,22 +8,17 @@
 namespace lottery {
 namespace {
 
-constexpr std::size_t kFirstCommands = 33;  // those of the first format
-constexpr std::size_t kProviderCommands = 41;  // ... and up to the third
-constexpr std::size_t kConductCommands = 45;   // ... and up to the fourth
 constexpr std::size_t kUsualCommand_bytes = 64;
 
 }  // namespace
 
 std::uint8_t format_of(std::span<const Command> commands) {
-  std::size_t latest = 0;
+  std::uint8_t latest = kFirstFormat;
   for (const Command& command : commands) {
-    latest = std::max(latest, command.index());
+    latest = std::max(latest, kCommandFormats.at(command.index()));
   }
-  if (latest >= kFirstCommands) {
-    return latest < kProviderCommands  ? kProviderFormat
-           : latest < kConductCommands ? kConductFormat
-                                       : kCorrectionFormat;
+  if (latest > kFirstFormat) {
+    return latest;
   }
   const bool is_later = std::ranges::any_of(commands, [](const Command& command) {
     return std::visit([](const auto& value) { return rpc::needs_sizes(value); }, command);

@@ -3,6 +3,8 @@
 // instead of misreading them. docs/lottery/formats.md says what may change how.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <span>
 #include <string>
 #include <string_view>
@@ -18,7 +20,20 @@ inline constexpr std::uint8_t kSizedFormat = 2;  // system/rpc/sized.h; BeaconRo
 inline constexpr std::uint8_t kProviderFormat = 3;  // the same bytes; payment_messages.h
 inline constexpr std::uint8_t kConductFormat = 4;   // the same bytes; conduct_messages.h
 inline constexpr std::uint8_t kCorrectionFormat = 5;  // the same bytes; correction_messages.h
-inline constexpr std::uint8_t kLatestFormat = kCorrectionFormat;
+
+template <class Kind>
+inline constexpr std::uint8_t kFormatOf = kFirstFormat;
+template <class Kind>
+  requires requires { Kind::kFormat; }
+inline constexpr std::uint8_t kFormatOf<Kind> = Kind::kFormat;
+
+// By the index of the command.
+inline constexpr auto kCommandFormats = []<class... Kinds>(const std::variant<Kinds...>* /*all*/) {
+  return std::array{kFormatOf<Kinds>...};
+}(static_cast<const CommandVariant*>(nullptr));
+static_assert(std::ranges::is_sorted(kCommandFormats),
+              "a new command needs a kFormat, and goes to the end of CommandVariant");
+inline constexpr std::uint8_t kLatestFormat = kCommandFormats.back();
 
 // What a ledger must know to apply the commands.
 std::uint8_t format_of(std::span<const Command> commands);

@@ -4,9 +4,13 @@
 // time stamp, so applying it reads no clock. Money is in integer minor units, times in microseconds
 // of Unix time.
 //
-// The order of struct members is the order of JSON members. Each struct is
-// described once (Boost.Describe) and encoded from that description by
-// system/rpc/codec.h.
+// A command is described once, and its encodings, its HTTP request and its identity under an
+// idempotency key follow from that (docs/lottery/add-a-command.md):
+//   kType      its name in logs and reports
+//   kFormat    the format of entries that it came with; default: the first (entry_codec.h)
+//   kPath      where a user posts it; it then has the members `user` and `key` (routes.h)
+//   kDeskPath  where staff post it; it then has the members `staff` and `reason`
+//   BOOST_DESCRIBE_STRUCT  its members, in the order in which they are stored
 #pragma once
 
 #include <boost/describe.hpp>
@@ -38,8 +42,9 @@ namespace lottery {
 // so the hold is refused when the draw has another version.
 struct Hold {
   static constexpr std::string_view kType = "hold";
-  std::string user;
-  std::string key;
+  static constexpr std::string_view kPath = "/v1/holds";
+  std::string user = {};
+  std::string key = {};
   std::string draw;
   std::string sku;
   std::int64_t count = 0;
@@ -51,9 +56,10 @@ BOOST_DESCRIBE_STRUCT(Hold, (), (user, key, draw, sku, count, seen_available, se
 // Starts attempt n+1 to pay a held purchase. It is committed before anything is sent to the bank.
 struct Pay {
   static constexpr std::string_view kType = "pay";
-  std::string user;
-  std::string key;
-  std::string purchase;
+  static constexpr std::string_view kPath = "/v1/purchases/{purchase}/pay";
+  std::string user = {};
+  std::string key = {};
+  std::string purchase = {};
   std::string card;
 };
 BOOST_DESCRIBE_STRUCT(Pay, (), (user, key, purchase, card))
@@ -62,9 +68,10 @@ BOOST_DESCRIBE_STRUCT(Pay, (), (user, key, purchase, card))
 // captures the money.
 struct Cancel {
   static constexpr std::string_view kType = "cancel";
-  std::string user;
-  std::string key;
-  std::string purchase;
+  static constexpr std::string_view kPath = "/v1/purchases/{purchase}/cancel";
+  std::string user = {};
+  std::string key = {};
+  std::string purchase = {};
 };
 BOOST_DESCRIBE_STRUCT(Cancel, (), (user, key, purchase))
 
@@ -137,6 +144,7 @@ struct EndBankCalls {
 };
 BOOST_DESCRIBE_STRUCT(EndBankCalls, (), (sequence, as_of_us))
 
+// The log stores the index of a command, so new ones go to the end.
 using CommandVariant =
     std::variant<OpenDraw, Hold, Pay, Cancel, ExpireHolds, CloseDraws, LeaseBankCalls, RecordCharge,
                  RecordRefund, RecordSettlement, SessionPut, AcquireLock, RenewLock, ReleaseLock,

@@ -38,6 +38,7 @@ inline constexpr std::int64_t kMaxMovement = 1'000'000'000'000'000;  // minor un
 // From now on, every new attempt to pay and every new payout goes through the provider.
 struct UseProvider {
   static constexpr std::string_view kType = "use_provider";
+  static constexpr int kFormat = 3;
   std::int64_t confirm_within_us = 0;  // how long a customer may take
   std::int64_t keys_kept_us = 0;       // how long the provider keeps idempotency keys at least
 };
@@ -46,6 +47,7 @@ BOOST_DESCRIBE_STRUCT(UseProvider, (), (confirm_within_us, keys_kept_us))
 // A worker asks for open payments that are due. The reply is PaymentViews.
 struct LeasePayments {
   static constexpr std::string_view kType = "lease_payments";
+  static constexpr int kFormat = 3;
   std::string worker;
   std::int64_t limit = 0;
 };
@@ -56,6 +58,7 @@ BOOST_DESCRIBE_STRUCT(LeasePayments, (), (worker, limit))
 // money back in a dispute).
 struct RecordPayment {
   static constexpr std::string_view kType = "record_payment";
+  static constexpr int kFormat = 3;
   std::string payment;
   std::int64_t since_us = 0;
   std::string state;
@@ -68,6 +71,7 @@ BOOST_DESCRIBE_STRUCT(RecordPayment, (), (payment, since_us, state, object, inte
 // The customer disputes the charge. `state`: open, won (by the lottery) or lost.
 struct RecordDispute {
   static constexpr std::string_view kType = "record_dispute";
+  static constexpr int kFormat = 3;
   std::string payment;
   std::int64_t since_us = 0;
   std::string dispute;
@@ -80,6 +84,7 @@ BOOST_DESCRIBE_STRUCT(RecordDispute, (), (payment, since_us, dispute, amount, st
 // dispute, dispute_reversal, or other for what is not the lottery's.
 struct RecordMovement {
   static constexpr std::string_view kType = "record_movement";
+  static constexpr int kFormat = 3;
   std::string after;     // the row that the ledger must have read last; empty: none
   std::string movement;  // the provider's id of this one
   std::string kind;
@@ -101,28 +106,34 @@ BOOST_DESCRIBE_STRUCT(MovementRows, (), (rows))
 // Staff give the price of a CONFIRMED purchase back. Its tickets stay in the draw.
 struct RefundPurchase {
   static constexpr std::string_view kType = "refund_purchase";
+  static constexpr int kFormat = 3;
+  static constexpr std::string_view kDeskPath = "/refund";
   std::string purchase;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(RefundPurchase, (), (purchase, staff, reason))
 
 // Staff let a dispute block its user's payouts no longer.
 struct DecideDispute {
   static constexpr std::string_view kType = "decide_dispute";
+  static constexpr int kFormat = 3;
+  static constexpr std::string_view kDeskPath = "/decide";
   std::string dispute;
   std::int64_t take_back = 0;  // from his balance; at most the disputed amount and what is there
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(DecideDispute, (), (dispute, take_back, staff, reason))
 
 // Staff have found that the provider has not made a payout that was in doubt.
 struct ReturnPayout {
   static constexpr std::string_view kType = "return_payout";
+  static constexpr int kFormat = 3;
+  static constexpr std::string_view kDeskPath = "/return";
   std::string payout;
-  std::string staff;
-  std::string reason;
+  std::string staff = {};
+  std::string reason = {};
 };
 BOOST_DESCRIBE_STRUCT(ReturnPayout, (), (payout, staff, reason))
 

@@ -138,27 +138,6 @@ struct BankEvent {
 };
 BOOST_DESCRIBE_STRUCT(BankEvent, (), (kind, key, reference, outcome))
 
-// Bodies of the client-facing API.
-struct HoldRequest {
-  std::string draw;
-  std::string sku;
-  std::int64_t count = 0;
-  std::int64_t seen_available = 0;
-  std::int64_t seen_version = 0;  // of the draw; 0: not seen
-};
-BOOST_DESCRIBE_STRUCT(HoldRequest, (), (draw, sku, count, seen_available, seen_version))
-
-struct PayRequest {
-  std::string card;
-};
-BOOST_DESCRIBE_STRUCT(PayRequest, (), (card))
-
-struct WithdrawalRequest {
-  std::int64_t amount = 0;
-  std::string account;
-};
-BOOST_DESCRIBE_STRUCT(WithdrawalRequest, (), (amount, account))
-
 // GET /v1/rounds/<round> of the beacon.
 struct BeaconValue {
   std::int64_t round = 0;

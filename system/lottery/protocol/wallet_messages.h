@@ -12,9 +12,10 @@ namespace lottery {
 // Pays a held purchase from the balance, without the bank: it is CONFIRMED at once, or refused.
 struct Spend {
   static constexpr std::string_view kType = "spend";
-  std::string user;
-  std::string key;
-  std::string purchase;
+  static constexpr std::string_view kPath = "/v1/purchases/{purchase}/spend";
+  std::string user = {};
+  std::string key = {};
+  std::string purchase = {};
 };
 BOOST_DESCRIBE_STRUCT(Spend, (), (user, key, purchase))
 
@@ -22,8 +23,9 @@ BOOST_DESCRIBE_STRUCT(Spend, (), (user, key, purchase))
 // account.
 struct Withdraw {
   static constexpr std::string_view kType = "withdraw";
-  std::string user;
-  std::string key;
+  static constexpr std::string_view kPath = "/v1/payouts";
+  std::string user = {};
+  std::string key = {};
   std::int64_t amount = 0;  // minor units
   std::string account;      // the user's, at his bank
 };

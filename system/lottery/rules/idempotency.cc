@@ -4,8 +4,8 @@
 
 #include <algorithm>
 #include <string>
-#include <tuple>
 
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/protocol/sha256.h"
 #include "system/probe/invariant.h"
 #include "system/probe/probe.h"
@@ -35,30 +35,23 @@ std::optional<IdempotencyRow> row_of_key(const Row& row, std::string_view full) 
       row.text(3), {{static_cast<int>(row.integer(4)), row.text(5)}, row.text(6), row.integer(7)}};
 }
 
-// What a request means, in the form of the hashes that the books keep for ever: its kind and its
-// members by name, with an empty text for the key and a 0 for what decides nothing. So neither the
-// order of a struct's members nor that of the commands has a part in it.
-auto meaning_of(const Hold& hold) {
-  return std::tuple(std::uint8_t{1}, hold.user, std::string(), hold.draw, hold.sku, hold.count, 0,
-                    hold.seen_version);
-}
-auto meaning_of(const Pay& pay) {
-  return std::tuple(std::uint8_t{2}, pay.user, std::string(), pay.purchase, pay.card);
-}
-auto meaning_of(const Cancel& cancel) {
-  return std::tuple(std::uint8_t{3}, cancel.user, std::string(), cancel.purchase);
-}
-auto meaning_of(const Spend& spend) {
-  return std::tuple(std::uint8_t{28}, spend.user, std::string(), spend.purchase);
-}
-auto meaning_of(const Withdraw& wish) {
-  return std::tuple(std::uint8_t{29}, wish.user, std::string(), wish.amount, wish.account);
-}
-auto meaning_of(const SetLimit& wish) {
-  return std::tuple(std::uint8_t{41}, wish.user, std::string(), wish.kind, wish.days, wish.amount);
-}
-auto meaning_of(const TakeBreak& wish) {
-  return std::tuple(std::uint8_t{42}, wish.user, std::string(), wish.days);
+// What a request means, in the form of the hashes that the books keep for ever: its members, with
+// an empty text for the key and a 0 for what decides nothing. Later members count by name, and only
+// if they differ from their defaults.
+template <UserCommand Kind>
+void write_meaning(rpc::Writer& writer, const Kind& request) {
+  boost::mp11::mp_for_each<rpc::detail::FirstMembers<Kind>>([&](auto member) {
+    constexpr std::string_view kName = decltype(member)::name;
+    if constexpr (kName == "key" || kName == "seen_available") {
+      rpc::pack_into(writer, Kind{}.*member.pointer);
+    } else {
+      rpc::pack_into(writer, request.*member.pointer);
+    }
+  });
+  rpc::detail::for_each_later(request, [&](auto member) {
+    writer.text(member.name);
+    rpc::pack_into(writer, request.*member.pointer);
+  });
 }
 
 // SQLite stores these 47 bits in six bytes.
@@ -164,14 +157,10 @@ void Idempotency::complete(std::string_view user, std::string_view key, const Re
 std::string request_hash(const Command& command) {
   rpc::Writer writer;
   std::visit(
-      [&](const auto& request) {
-        if constexpr (requires { request.user == request.key; }) {
-          std::apply([&](const auto&... parts) { (rpc::pack_into(writer, parts), ...); },
-                     meaning_of(request));
-          rpc::detail::for_each_later(request, [&](auto member) {
-            writer.text(member.name);
-            rpc::pack_into(writer, request.*member.pointer);
-          });
+      [&]<class Kind>(const Kind& request) {
+        if constexpr (UserCommand<Kind>) {
+          writer.integer(command.index());
+          write_meaning(writer, request);
         }
       },
       command);

@@ -120,9 +120,7 @@ Outcome Saga::execute(const Spend& command, const LogPoint& at) {
   }
   invariant(purchase->state == PurchaseState::held, "the balance pays only for what is held");
   invariant(purchase->user == command.user, "a balance pays only for its owner");
-  books_.post(Ledger::money,
-              {"balance:" + purchase->id, wallet, suspense_account(purchase->id), purchase->price});
-  sale_.complete(*purchase, at);
+  sale_.pay_from(wallet, *purchase, at);
   return done(200, *purchase);
 }
 

@@ -28,4 +28,10 @@ void Sale::complete(Purchase& purchase, const LogPoint& at) {
   jobs_.add({"receipt:" + purchase.id, "receipt", "user:" + purchase.user, purchase.id}, at);
 }
 
+void Sale::pay_from(std::string_view account, Purchase& purchase, const LogPoint& at) {
+  books_.post(Ledger::money, {"balance:" + purchase.id, std::string(account),
+                              suspense_account(purchase.id), purchase.price});
+  complete(purchase, at);
+}
+
 }  // namespace lottery

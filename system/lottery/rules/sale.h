@@ -25,6 +25,8 @@ class Sale {
 
   // REQUIRES: its hold is pending.
   void complete(Purchase& purchase, const LogPoint& at);
+  // The same without a card: it first takes the price from this account. REQUIRES: it is HELD.
+  void pay_from(std::string_view account, Purchase& purchase, const LogPoint& at);
 
  private:
   Books& books_;

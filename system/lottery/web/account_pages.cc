@@ -5,6 +5,7 @@
 #include "system/lottery/accounts/complaints.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/parse.h"
 
@@ -186,8 +187,10 @@ Website::Response Website::restrain(Visit* visit, std::string path) {
     co_return co_await limits(visit);
   }
   const std::string body =
-      path == "/breaks" ? rpc::encode(BreakRequest{days})
-                        : rpc::encode(LimitRequest{field(visit->fields, "kind"), days, *amount});
+      path == "/breaks"
+          ? request_body(TakeBreak{.days = days})
+          : request_body(
+                SetLimit{.kind = field(visit->fields, "kind"), .days = days, .amount = *amount});
   Response asking = ask(
       visit, "POST", "/v1" + path, body,
       path == "/limits" ? new_key() : signer_.sign("key " + field(visit->fields, "key") + body));

@@ -9,6 +9,7 @@
 #include "system/lottery/accounts/unicode.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/lottery/web/visit.h"
 #include "system/rpc/event.h"
@@ -55,12 +56,12 @@ std::vector<std::string> words_in(std::string text) {
 }
 
 Website::Response Website::reserve(Visit* visit, std::string number, std::string key) {
-  HoldRequest hold;
+  Hold hold;
   hold.draw = field(visit->fields, "draw");
   hold.sku = number.empty() ? std::string(kLucky) : std::move(number);
   hold.count = 1;
   hold.seen_version = std::atoll(field(visit->fields, "version").c_str());
-  return ask(visit, "POST", std::string(kHoldsPath), rpc::encode(hold), std::move(key));
+  return ask(visit, "POST", std::string(kHoldsPath), request_body(hold), std::move(key));
 }
 
 Website::Response Website::buy(Visit* visit) {
@@ -148,9 +149,10 @@ Website::Response Website::pay_basket(Visit* visit) {
   std::size_t taken = 0;
   for (const std::string& purchase : purchases) {
     const bool spends = card == "balance";
-    Response asking = ask(
-        visit, "POST", "/v1/purchases/" + encoded(purchase) + (spends ? "/spend" : "/pay"),
-        spends ? "" : rpc::encode(PayRequest{card}), field(visit->fields, "key") + "-" + purchase);
+    Response asking =
+        ask(visit, "POST", "/v1/purchases/" + encoded(purchase) + (spends ? "/spend" : "/pay"),
+            spends ? "" : request_body(Pay{.card = card}),
+            field(visit->fields, "key") + "-" + purchase);
     const rpc::HttpResponse response = co_await std::move(asking);
     if (response.status >= 300) {
       const std::string others = std::to_string(taken) + " of " + std::to_string(purchases.size()) +
@@ -171,9 +173,9 @@ Website::Response Website::pay_basket(Visit* visit) {
 
 // Pay, spend or cancel.
 Website::Response Website::act(Visit* visit, std::string path) {
-  const PayRequest card{field(visit->fields, "card")};
+  const Pay payment{.card = field(visit->fields, "card")};
   const bool pays = path.ends_with("/pay");
-  Response asking = ask(visit, "POST", "/v1" + path, pays ? rpc::encode(card) : std::string(),
+  Response asking = ask(visit, "POST", "/v1" + path, pays ? request_body(payment) : std::string(),
                         field(visit->fields, "key"));
   const rpc::HttpResponse response = co_await std::move(asking);
   if (is_unanswered(response)) {
@@ -230,7 +232,7 @@ Website::Response Website::pay_out(Visit* visit) {
   if (!amount || !visit->refusal.empty()) {
     co_return payout_form(*visit);
   }
-  Json wanted = rpc::to_json(WithdrawalRequest{*amount, account});
+  Json wanted = rpc::to_json(RequestBody<Withdraw>{{.amount = *amount, .account = account}});
   wanted["password"] = password;
   wanted["code"] = field(visit->fields, "code");
   Response asking =

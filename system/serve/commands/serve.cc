@@ -176,10 +176,11 @@ void tell_trouble(const serve::HouseOptions& options, const env::EventRef& event
     input::say(stderr, "No {} until {} runs, with this release\n",
                format->format == lottery::kProviderFormat
                    ? "money goes through the payment provider"
-               : format->format == lottery::kConductFormat ? "limit, break or block is taken"
-               : format->format == lottery::kCorrectionFormat
-                   ? "balance is corrected"
-                   : "draw with a public beacon is opened",
+               : format->format == lottery::kConductFormat    ? "limit, break or block is taken"
+               : format->format == lottery::kCorrectionFormat ? "balance is corrected"
+               : format->format == lottery::kSizedFormat
+                   ? "draw with a public beacon is opened"
+                   : "command that is new in this release is accepted",
                format->member);
   } else if (const auto* keeper = event.as<lottery::BootstrapWaits>()) {
     input::say(stderr,

@@ -67,6 +67,13 @@ TEST_F(StatementOfAda, HasAChargeUntilItBuysTicketsOrIsRefunded) {
   EXPECT_EQ(statements.at_bank(), 600);
 }
 
+TEST_F(StatementOfAda, CountsARepeatedRowOnceButNotAnotherRowWithItsNumber) {
+  for (const char* key : {"charge-1", "charge-1", "charge-2"}) {
+    statements.add({.sequence = 1, .kind = "charge", .key = key, .reference = "p2.0", .amount = 5});
+  }
+  EXPECT_EQ(owed(), 10);
+}
+
 TEST_F(StatementOfAda, TakesADisputeInPlaceOfARefundThatIsDue) {
   moves("charge", 600);
   issue_tickets();

@@ -13,6 +13,7 @@
 #include "properties/lottery/reference/ledger.h"
 #include "system/lottery/protocol/messages.h"
 #include "tests/properties/reference/twin_conduct.h"
+#include "tests/properties/reference/twin_described.h"
 #include "tests/properties/reference/twin_payments.h"
 
 namespace properties {
@@ -34,12 +35,15 @@ inline std::ostream& operator<<(std::ostream& out, const Choice& choice) {
 inline constexpr int kKinds = 68;
 inline constexpr int kKindsWithProvider = kKinds + kPaymentKinds;
 inline constexpr int kAllKinds = kKindsWithProvider + kConductKinds;
+// This many kinds after all those are made from descriptions.
+inline constexpr int kDescribedKinds = 12;
 
 inline rc::Gen<Choice> any_choice() {
-  return rc::gen::build<Choice>(rc::gen::set(&Choice::kind, rc::gen::inRange(0, kAllKinds)),
-                                rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
-                                rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
-                                rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
+  return rc::gen::build<Choice>(
+      rc::gen::set(&Choice::kind, rc::gen::inRange(0, kAllKinds + kDescribedKinds)),
+      rc::gen::set(&Choice::a, rc::gen::inRange(0, 1000)),
+      rc::gen::set(&Choice::b, rc::gen::inRange(0, 1000)),
+      rc::gen::set(&Choice::c, rc::gen::inRange(0, 1000)));
 }
 
 class Interpreter {
@@ -48,6 +52,9 @@ class Interpreter {
 
   lottery::Command command(const Choice& choice) const {
     const auto& [kind, a, b, c] = choice;
+    if (kind >= kAllKinds) {
+      return described_command({owner(a), key(c), purchase(a), draw(c)}, 1000 * b + c);
+    }
     if (kind >= kKindsWithProvider) {
       return conduct_command(kind - kKindsWithProvider, user(a), key(c), b, c);
     }

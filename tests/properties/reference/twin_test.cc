@@ -163,12 +163,13 @@ TEST(Twin, SequencesReachEveryStepAndRefusal) {
     number = number * 6364136223846793005u + 1442695040888963407u;
     return static_cast<int>((number >> 33) % static_cast<std::uint64_t>(bound));
   };
-  for (int round = 0; round < 360; ++round) {
+  for (int round = 0; round < 400; ++round) {
     std::vector<Choice> choices(600);
     for (Choice& choice : choices) {
       choice = {next(round < 200   ? kKinds
                      : round < 300 ? kKindsWithProvider
-                                   : kAllKinds),
+                     : round < 360 ? kAllKinds
+                                   : kAllKinds + kDescribedKinds),
                 next(1000), next(1000), next(1000)};
     }
     EXPECT_EQ(run(choices, 1 + next(3), round % 3 == 0 ? 4'000'000 : 400'000, &reached), "");
@@ -193,12 +194,13 @@ TEST(Twin, TheyAgreeWithAnArchiveAndFromCheckpoints) {
   std::mt19937 random(1);
   const auto next = [&](int bound) { return static_cast<int>(random() % bound); };
   std::set<std::string> shelves;
-  for (int round = 0; round < 80; ++round) {
+  for (int round = 0; round < 90; ++round) {
     std::vector<Choice> choices(1200);
     for (Choice& choice : choices) {
       choice = {next(round < 40   ? kKinds
                      : round < 70 ? kKindsWithProvider
-                                  : kAllKinds),
+                     : round < 80 ? kAllKinds
+                                  : kAllKinds + kDescribedKinds),
                 next(1000), next(1000), next(1000)};
     }
     const support::Folder folder;

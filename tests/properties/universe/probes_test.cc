@@ -141,7 +141,7 @@ TEST(Quota, BadFilesAreRefused) {
 }
 
 // A command that nobody sends, or a refusal that nobody gets, is not under test. Whoever adds one
-// needs an actor for it in the scenarios of CI, and then a quota.
+// adds a request to a scripted scene, or an actor and a quota to the other scenarios of CI.
 TEST(Quota, EachCommandAndRefusalOfTheLedgerIsReachedInCi) {
   const std::string path = support::source_directory() + "/properties/probes.json";
   const faults::Json json = faults::read_json_file(path);
@@ -150,11 +150,16 @@ TEST(Quota, EachCommandAndRefusalOfTheLedgerIsReachedInCi) {
        {"quick", "elections", "weak_bank", "hard_provider", "second_day", "limits"}) {
     add(demanded, probe_quota(json, path, scenario).at_least);
   }
+  for (const char* name : {"wallet_bank", "wallet_provider"}) {
+    const Scenario scene = load_scenario(name);
+    add(demanded, Universe(scene, 1, faults::Plan(), draw_workload(scene, 1)).run({}).probes);
+  }
   ProbeCounts all;
   CommandCounts().add_to(all);
   EXPECT_GE(all.size(), 48u);
   for (const auto& [name, zero] : all) {
-    EXPECT_GT(demanded[name], 0u) << name << " has no quota in properties/probes.json";
+    EXPECT_GT(demanded[name], 0u)
+        << name << " has no quota in properties/probes.json, and no wallet scene reaches it";
   }
 }
 

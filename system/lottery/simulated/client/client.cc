@@ -9,6 +9,7 @@
 #include "system/lottery/protocol/duty_events.h"
 #include "system/lottery/protocol/page_events.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -109,9 +110,9 @@ void Client::add(Intent intent) {
 
 env::awaitable<void> Client::step() {
   static const std::map<std::string, env::awaitable<void> (Client::*)()> stages{
-      {"rest", &Client::begin_intent}, {"hold", &Client::hold},      {"choose", &Client::choose},
-      {"spend", &Client::spend},       {"pay", &Client::pay},        {"cancel", &Client::cancel},
-      {"find_out", &Client::find_out}, {"collect", &Client::collect}};
+      {"rest", &Client::begin_intent}, {"hold", &Client::hold},       {"choose", &Client::choose},
+      {"spend", &Client::spend},       {"pay", &Client::pay},         {"cancel", &Client::cancel},
+      {"find_out", &Client::find_out}, {"collect", &Client::collect}, {"post", &Client::post}};
   const auto stage = stages.find(progress_.stage);
   return stage == stages.end() ? withdraw() : (this->*stage->second)();
 }
@@ -133,6 +134,10 @@ env::awaitable<void> Client::begin_intent() {
   co_await env::sleep_for(env_, std::chrono::milliseconds(next.think_ms));
   if (next.withdraws) {
     begin_payout(next);
+    co_return;
+  }
+  if (next.posts && !names_a_purchase(next.posts->path)) {
+    begin_post();
     co_return;
   }
   co_await visit_shop(next.draw);
@@ -171,12 +176,17 @@ env::awaitable<void> Client::hold() {
   const std::string key = key_for("hold");
   const std::string& draw = draw_id(progress_.draw);
   const std::string& sku = intent().choice.empty() ? options_.sku : intent().choice;
-  HoldRequest body{draw, sku, progress_.count, progress_.seen_available, progress_.seen_version};
-  rpc::HttpRequest request = make_request("POST", std::string(kHoldsPath), rpc::encode(body));
+  rpc::HttpRequest request =
+      make_request("POST", std::string(kHoldsPath),
+                   request_body(Hold{.draw = draw,
+                                     .sku = sku,
+                                     .count = progress_.count,
+                                     .seen_available = progress_.seen_available,
+                                     .seen_version = progress_.seen_version}));
   rpc::HttpRequest twin = request;
   if (intent().other_cart) {
-    const HoldRequest other{draw, "no-such-sku", progress_.count, 0, 0};
-    twin.body = rpc::encode(other);  // same key, but another request
+    // The same key, but another request.
+    twin.body = request_body(Hold{.draw = draw, .sku = "no-such-sku", .count = progress_.count});
   }
   if (progress_.place.empty()) {
     hold_may_have_arrived_ |= intent().press_again_ms.has_value();  // the second press may get in
@@ -206,6 +216,10 @@ env::awaitable<void> Client::hold() {
     progress_.purchase = held.purchase;
     progress_.amount = held.price;
     progress_.stage = "choose";
+    if (intent().posts) {
+      progress_.stage = "post";
+      progress_.key.clear();
+    }
   } else {
     progress_.stage = "rest";
   }

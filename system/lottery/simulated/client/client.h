@@ -45,7 +45,7 @@ struct ClientOptions {
 
 // The content of local storage, stored as one row.
 struct Progress {
-  // rest, hold, choose, spend, pay, cancel, find_out, collect, withdraw, pay_out, done
+  // rest, hold, choose, spend, pay, cancel, find_out, collect, withdraw, pay_out, post, done
   std::string stage = "rest";
   std::int64_t begun = 0;   // number of intents begun
   std::int64_t tried = 0;   // number of tries begun, of the current intent
@@ -115,6 +115,9 @@ class Client {
   env::awaitable<void> collect();
   void begin_payout(const Intent& next);
   env::awaitable<void> withdraw();
+  // For a request that names no purchase.
+  void begin_post();
+  env::awaitable<void> post();
   const std::string& draw_id(std::int64_t draw) const;
   struct Shop {
     std::int64_t number = 0;  // of the draw, from 1

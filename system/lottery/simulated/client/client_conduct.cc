@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/simulated/client/client.h"
 #include "system/rpc/codec.h"
 
@@ -19,17 +20,19 @@ env::awaitable<void> Client::restrain() {
     co_return;
   }
   constexpr std::array<std::int64_t, 4> kDays{1, 1, 7, 30};
-  LimitRequest limit{
-      mood % 2 == 0 ? "deposits" : "losses", kDays[draw("client.restraint") % kDays.size()],
-      mood == 9 ? kNoLimit
-                : progress_.amount * static_cast<std::int64_t>(draw("client.restraint") % 9) / 2};
+  SetLimit limit{.kind = mood % 2 == 0 ? "deposits" : "losses",
+                 .days = kDays[draw("client.restraint") % kDays.size()],
+                 .amount = mood == 9
+                               ? kNoLimit
+                               : progress_.amount *
+                                     static_cast<std::int64_t>(draw("client.restraint") % 9) / 2};
   if (is_regular) {
-    limit = {"deposits", 30, 20 * progress_.amount};
+    limit = {.kind = "deposits", .days = 30, .amount = 20 * progress_.amount};
   }
-  const BreakRequest pause{mood == 0 ? 3 : 1};
-  rpc::HttpRequest request = mood < 2 ? make_request("POST", "/v1/breaks", rpc::encode(pause))
-                                      : make_request("POST", "/v1/limits", rpc::encode(limit));
-  rpc::HttpRequest regret = make_request("POST", "/v1/breaks", rpc::encode(BreakRequest{1}));
+  const TakeBreak pause{.days = mood == 0 ? 3 : 1};
+  rpc::HttpRequest request = mood < 2 ? make_request("POST", "/v1/breaks", request_body(pause))
+                                      : make_request("POST", "/v1/limits", request_body(limit));
+  rpc::HttpRequest regret = make_request("POST", "/v1/breaks", request_body(TakeBreak{.days = 1}));
   request.headers.emplace(kKeyHeader, "restraint-" + std::to_string(draw("client.restraint")));
   regret.headers.emplace(kKeyHeader, "restraint-" + std::to_string(draw("client.restraint")));
   co_await env::sleep_for(env_, std::chrono::milliseconds(draw("client.restraint") % 1000));

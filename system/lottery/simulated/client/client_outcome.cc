@@ -31,7 +31,7 @@ env::awaitable<std::string> Client::look_at_purchase() {
 // Reads the purchase until its payment has an outcome, or until a read fails. Nobody is in a hurry
 // to see that a payout has arrived.
 env::awaitable<void> Client::wait_for_outcome(std::string operation) {
-  if (operation == "withdraw") {
+  if (operation == "withdraw" || progress_.purchase.empty()) {
     co_await env::sleep_for(env_, kPayoutPoll);
     co_return;
   }
@@ -52,6 +52,11 @@ env::awaitable<void> Client::wait_for_outcome(std::string operation) {
 env::awaitable<void> Client::find_out() {
   for (int attempt = 0;; ++attempt) {
     const std::string state = co_await look_at_purchase();
+    if (state == "HELD" && progress_.tried == 0) {  // after Intent::posts
+      progress_.stage = "choose";
+      save();
+      co_return;
+    }
     // A limit or a block that has refused one tab may be gone when the other one presses.
     const bool may_be_paid_yet =
         state == "HELD" &&

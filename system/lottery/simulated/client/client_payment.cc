@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "system/lottery/simulated/client/client.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
+#include "system/lottery/simulated/client/client.h"
 #include "system/rpc/codec.h"
 
 namespace lottery {
@@ -59,9 +60,8 @@ env::awaitable<void> Client::spend() {
 }
 
 env::awaitable<void> Client::pay() {
-  PayRequest body{progress_.card};
-  rpc::HttpRequest request =
-      make_request("POST", "/v1/purchases/" + progress_.purchase + "/pay", rpc::encode(body));
+  rpc::HttpRequest request = make_request("POST", "/v1/purchases/" + progress_.purchase + "/pay",
+                                          request_body(Pay{.card = progress_.card}));
   const std::string key = key_for("pay");
   std::string second_key = key;
   if (current_try().other_tab) {

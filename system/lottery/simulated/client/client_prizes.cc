@@ -1,8 +1,9 @@
 // What a user does after the draw: he looks whether he has won, and has his winnings paid out.
 #include <utility>
 
-#include "system/lottery/simulated/client/client.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
+#include "system/lottery/simulated/client/client.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
 
@@ -52,8 +53,9 @@ void Client::begin_payout(const Intent& next) {
 }
 
 env::awaitable<void> Client::withdraw() {
-  WithdrawalRequest body{progress_.amount, progress_.card};
-  rpc::HttpRequest request = make_request("POST", "/v1/payouts", rpc::encode(body));
+  rpc::HttpRequest request =
+      make_request("POST", "/v1/payouts",
+                   request_body(Withdraw{.amount = progress_.amount, .account = progress_.card}));
   const std::string key = key_for("withdraw");
   press_twice(intent().press_again_ms, "withdraw", key, request);
   PageWish wish{"withdraw", key, 0, progress_.amount};

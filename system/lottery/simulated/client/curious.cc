@@ -7,6 +7,7 @@
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/events.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/protocol/watermark.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -61,8 +62,8 @@ rpc::HttpRequest Curious::request_for(std::string method, std::string target, st
 
 // The ledger refuses it, so he has no ticket to pay if he gets that far.
 rpc::HttpRequest Curious::hold_of_nothing(std::string target) {
-  const HoldRequest body{options_.draws.front(), "no-such-sku", 1, 0, 0};
-  return request_for("POST", std::move(target), rpc::encode(body));
+  const Hold hold{.draw = options_.draws.front(), .sku = "no-such-sku", .count = 1};
+  return request_for("POST", std::move(target), request_body(hold));
 }
 
 env::awaitable<rpc::HttpResponse> Curious::dare(Attempt attempt) {

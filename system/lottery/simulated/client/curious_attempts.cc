@@ -6,6 +6,7 @@
 #include "system/lottery/page/assets.h"
 #include "system/lottery/protocol/curious_events.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/simulated/client/curious.h"
 #include "system/probe/probe.h"
 #include "system/rpc/codec.h"
@@ -31,7 +32,7 @@ env::awaitable<void> Curious::try_purchase() {
   if (way == 0) {
     attempt.request = request_for("GET", path + (one_of(2) == 0 ? "" : "?level=linear"));
   } else if (way == 1) {
-    attempt.request = request_for("POST", path + "/pay", rpc::encode(PayRequest{"tok_visa"}));
+    attempt.request = request_for("POST", path + "/pay", request_body(Pay{.card = "tok_visa"}));
   } else {
     attempt.request = request_for("POST", path + (way == 2 ? "/spend" : "/cancel"));
   }

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "system/lottery/protocol/post.h"
+
 namespace lottery {
 
 enum class Act : std::uint8_t {
@@ -52,6 +54,10 @@ struct Intent {
   // The user buys nothing, but asks for a payout of this amount. `press_again_ms` then applies to
   // that request, and `declined` of the first try to the user's bank account.
   std::optional<std::int64_t> withdraws = {};
+  // If its path names a purchase, the user first reserves the tickets, and goes on to the tries if
+  // they are still held after this request. Otherwise the user buys nothing. `press_again_ms`
+  // applies to it too.
+  std::optional<Post> posts = {};
   bool operator==(const Intent&) const = default;
 };
 

@@ -58,6 +58,8 @@ env::awaitable<bool> ScriptedStaff::take(StaffStep step) {
                                              .reason = kScriptedReason}));
     case StaffDeed::decide_disputes:
       return decide_disputes(std::move(step));
+    case StaffDeed::post:
+      return post(std::move(step.posts.path), std::move(step.posts.body));
     case StaffDeed::change_price:
     case StaffDeed::close_sale:
       break;

@@ -4,6 +4,7 @@
 #include "system/env/async.h"
 #include "system/lottery/protocol/messages.h"
 #include "system/lottery/protocol/protocol.h"
+#include "system/lottery/protocol/routes.h"
 #include "system/lottery/simulated/client/provider_page.h"
 #include "system/rpc/parse.h"
 #include "tests/e2e/release/mishaps/cluster.h"
@@ -51,9 +52,10 @@ env::awaitable<Json> withdraw(env::Env* env, lottery::Browser* browser, std::int
 env::awaitable<Json> reserve(env::Env* env, lottery::Browser* browser, const Json& calendar) {
   const std::int64_t next =
       calendar.at("next").get<std::int64_t>() + static_cast<std::int64_t>(env->random("draw") % 2);
-  const lottery::HoldRequest hold{
-      calendar.at("name").get<std::string>() + "-" + std::to_string(next),
-      std::string(lottery::kLucky), 1};
+  const lottery::RequestBody<lottery::Hold> hold{
+      {.draw = calendar.at("name").get<std::string>() + "-" + std::to_string(next),
+       .sku = std::string(lottery::kLucky),
+       .count = 1}};
   return order(env, browser, "/v1/holds", rpc::to_json(hold));
 }
 
@@ -163,7 +165,8 @@ env::awaitable<void> Players::buy(env::Env* env, lottery::Browser* browser, Purs
     co_return;
   }
   const std::string purchase = "/v1/purchases/" + held.at("purchase").get<std::string>();
-  const Json card = rpc::to_json(lottery::PayRequest{has_provider_ ? "provider" : "tok_visa"});
+  const Json card = rpc::to_json(
+      lottery::RequestBody<lottery::Pay>{{.card = has_provider_ ? "provider" : "tok_visa"}});
   co_await env::sleep_for(*env, std::chrono::milliseconds(env->random("pause") % 1000));
   target = purchase + "/pay";
   co_await order(env, browser, target, card);

@@ -61,7 +61,7 @@ TEST(NotUpgraded, ReachesClientsPagesAndStaffAsTheReason) {
     return std::make_shared<Desk>(env, members, nullptr, [] { return PaymentHealth(); }, "secret");
   });
   world.run_for(seconds(5));
-  const rpc::HttpRequest pause = request_of_ann("POST", "/v1/breaks", rpc::encode(BreakRequest{1}));
+  const rpc::HttpRequest pause = request_of_ann("POST", "/v1/breaks", R"({"days":1})");
 
   world.host("learner").stop(simnet::StopKind::process);
   const rpc::HttpResponse waiting = world.request("app", pause);

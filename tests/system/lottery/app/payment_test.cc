@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "system/lottery/deployment/start.h"
+#include "system/lottery/protocol/routes.h"
 #include "tests/system/lottery/services_world.h"
 
 namespace lottery_test {
@@ -42,7 +43,7 @@ class PaymentTest : public testing::Test {
     request.target = "/v1/purchases/" + purchase_ + "/pay";
     request.headers.emplace(kUserHeader, "ann");
     request.headers.emplace(kKeyHeader, key);
-    request.body = rpc::encode(PayRequest{card});
+    request.body = request_body(Pay{.card = card});
     return world.request("app", std::move(request), timeout);
   }
 

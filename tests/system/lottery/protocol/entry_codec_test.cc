@@ -102,7 +102,12 @@ TEST(EntryCodec, EveryCommandSurvivesTheRoundTrip) {
        {commands_of_a_provider(), commands_of_conduct(), commands_of_corrections()}) {
     entry.commands.insert(entry.commands.end(), later.begin(), later.end());
   }
-  ASSERT_EQ(entry.commands.size(), std::variant_size_v<CommandVariant>);
+  // The released formats have no other commands.
+  for (std::size_t i = entry.commands.size(); i < kCommandFormats.size(); ++i) {
+    EXPECT_GT(kCommandFormats.at(i), kCorrectionFormat) << "command " << i;
+    entry.commands.push_back(boost::mp11::mp_with_index<kCommandFormats.size()>(
+        i, [](auto index) { return Command(std::in_place_index<decltype(index)::value>); }));
+  }
   const std::string bytes = encode_entry(entry);
   const Entry decoded = decode_entry(bytes);
   EXPECT_EQ(decoded.index, 3);
@@ -144,12 +149,14 @@ TEST(EntryCodec, WhatEndsEarlyOrLateIsRefused) {
 }
 
 TEST(EntryCodec, DamagedEntriesAreRefused) {
+  const std::string later_format(1, static_cast<char>(kLatestFormat + 1));
   for (const std::string& bytes :
-       {std::string("{}"), std::string("\x06\x02\x02\x00", 4), std::string("\x01\x02\x02\x01\x7f"),
-        std::string("\x01\x02\x02\x7f"), std::string("\x01\x02\x02\x01\x03\x7fu")}) {
+       {std::string("{}"), later_format + std::string("\x02\x02\x00", 3),
+        std::string("\x01\x02\x02\x01\x7f"), std::string("\x01\x02\x02\x7f"),
+        std::string("\x01\x02\x02\x01\x03\x7fu")}) {
     EXPECT_THROW(decode_entry(bytes), rpc::CodecError) << entry_text(bytes);
   }
-  EXPECT_EQ(entry_text("\x06"), R"({"no entry":"entry.version: another one"})");
+  EXPECT_EQ(entry_text(later_format), R"({"no entry":"entry.version: another one"})");
 }
 
 // Whatever arrives: an error or an entry, and nothing read past the end.

@@ -24,6 +24,8 @@ TEST(RequestHash, IsThatOfTheFirstRelease) {
   EXPECT_EQ(request_hash(Cancel{"ann", "k", "p1.0"}), "d6a8d4e7c2523f0053185b2256a2e510");
   EXPECT_EQ(request_hash(Spend{"ann", "k", "p1.0"}), "1875352a92f80edb51d89524ffb55922");
   EXPECT_EQ(request_hash(Withdraw{"ann", "k", 500, "DE02"}), "044cdbe4bf8901924d01287c9368169b");
+  EXPECT_EQ(request_hash(SetLimit{"ann", "k", "losses", 7, 5}), "f176984c65a96afca1e65ddec6e15d78");
+  EXPECT_EQ(request_hash(TakeBreak{"ann", "k", 1}), "6ba75f25408a138a5e62ee8b82eff691");
 }
 
 TEST(RequestHash, TellsRequestsApart) {
