@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t kMostNeighbours = 32;  // without the seeds
 constexpr std::uint64_t kOtherSeeds = 3;
+constexpr std::size_t kOperations = 4;  // to which a fault moves, of each kind
 
 // The neighbours are taken from all lists in turns, so that the limit cuts the farthest of each.
 using NeighbourLists = std::vector<std::vector<Neighbour>>;
@@ -41,6 +42,7 @@ class FaultMoves {
     }
     if (fault_.effect == faults::CallEffect::hold) {
       lists.push_back(on_whole_link(site));
+      lists.push_back(inside_request());
     }
     lists.push_back(other_operations(site));
   }
@@ -138,8 +140,27 @@ class FaultMoves {
     return {with(clog, "for all calls of its link")};
   }
 
+  // A delayed request may have met a periodic job by chance, between two of its own calls, and the
+  // least edit ends that. A delay of the second call makes the job come in between.
+  std::vector<Neighbour> inside_request() const {
+    const std::vector<std::size_t> requests = calls_at_site_of(run_, fault_);
+    std::set<std::string> operations;
+    std::vector<Neighbour> found;
+    for (std::size_t call = 0; call < run_.calls.size() && found.size() < kOperations; ++call) {
+      if (std::ranges::binary_search(requests, run_.calls[call].parent) &&
+          operations.insert(run_.calls[call].operation).second) {
+        faults::AtCall site = at_call_of(run_, call, fault_.at_ms);
+        site.moment = faults::CallMoment::request;
+        faults::Fault fault = fault_;
+        fault.hosts = site.callers;
+        fault.at_call = site;
+        found.push_back(with(fault, "at " + site_words(site)));
+      }
+    }
+    return found;
+  }
+
   std::vector<Neighbour> other_operations(faults::AtCall site) const {
-    constexpr std::size_t kOperations = 4;
     site.writes.clear();
     const std::int64_t own = site.number;
     std::vector<Neighbour> found;
