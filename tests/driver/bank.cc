@@ -25,6 +25,8 @@ constexpr auto kSettings = std::to_array<Setting>({
     {.trouble = Trouble::errors, .name = bank::kErrorAfter.setting},
     {.trouble = Trouble::slow, .name = "bank.latency_ms", .value = 7000},
     {.trouble = Trouble::slow, .name = bank::kSlow.setting},
+    {.trouble = Trouble::overloaded, .name = "bank.refuse_ppm", .value = 700'000},
+    {.trouble = Trouble::overloaded, .name = bank::kBusy.setting, .value = 700'000},
     {.trouble = Trouble::forgotten_keys, .name = "bank.forget_ppm"},
     {.trouble = Trouble::failing_refunds, .name = bank::kRefundFails.setting},
     {.trouble = Trouble::disputes, .name = bank::kDispute.setting},

@@ -107,7 +107,7 @@ struct Choices<Call> {
 
 template <>
 struct Choices<Trouble> {
-  static constexpr int kCount = 8;
+  static constexpr int kCount = 18;  // the bank has 6, and the provider 9
   static Trouble at(Lottery& lottery, int choice) {
     const std::vector<Trouble> troubles = lottery.bank().troubles();
     return troubles.at(choice % troubles.size());

@@ -102,6 +102,7 @@ enum class Trouble : std::uint8_t {
   no_responses,  // to requests that it carries out
   errors,        // a 5xx for requests that it carries out
   slow,
+  overloaded,  // it refuses most requests
   // Only the built-in bank.
   forgotten_keys,  // so it carries out a repeated charge again
   // Only the provider.
@@ -110,8 +111,8 @@ enum class Trouble : std::uint8_t {
   processing,  // payments stay open for a while, and some then fail
   no_funds,    // for payouts
 };
-BOOST_DESCRIBE_ENUM(Trouble, late_news, no_responses, errors, slow, forgotten_keys, failing_refunds,
-                    disputes, processing, no_funds)
+BOOST_DESCRIBE_ENUM(Trouble, late_news, no_responses, errors, slow, overloaded, forgotten_keys,
+                    failing_refunds, disputes, processing, no_funds)
 
 class Session;
 

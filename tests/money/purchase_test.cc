@@ -22,6 +22,39 @@ TEST_P(Purchase, IsChargedOnceAfterALostResponseAndACrashOfTheLeader) {
   EXPECT_EQ(ada.tickets(), 1);
 }
 
+TEST_P(Purchase, IsChargedOnceWhateverTheBankDoes) {
+  for (const Trouble trouble :
+       {Trouble::slow, Trouble::no_responses, Trouble::errors, Trouble::overloaded}) {
+    Lottery lottery({.provider = GetParam()});
+    lottery.bank().misbehave(trouble, 60s);
+    for (int i = 0; i < 6; ++i) {
+      lottery.add_buyer().buy(1);
+    }
+    lottery.run_until_idle();
+    for (const Buyer& buyer : lottery.buyers()) {
+      EXPECT_EQ(lottery.bank().charges_of(buyer), Amounts(buyer.tickets(), 499));
+      EXPECT_TRUE(buyer.tickets() == 1 || GetParam());  // a payment at the provider has a deadline
+    }
+  }
+}
+
+// The first app server stands still until its lease has run out.
+TEST(Charge, ThatAnotherAppServerTakesOverIsMadeOnce) {
+  Lottery lottery;
+  Buyer& ada = lottery.add_buyer();
+  lottery.bank().misbehave(Trouble::slow);
+  lottery.delay_next_request(Call::charge, 8s);
+  ada.buy(1);
+  ASSERT_TRUE(lottery.run_until_request(Call::charge));
+  const Host first = lottery.caller();
+  lottery.pause(first, 20s);
+  ASSERT_TRUE(lottery.run_until_request(Call::look_up));
+  EXPECT_NE(lottery.caller().name, first.name);
+  lottery.run_until_idle();
+  EXPECT_EQ(lottery.bank().charges_of(ada), Amounts{499});
+  EXPECT_EQ(ada.tickets(), 1);
+}
+
 TEST_P(Purchase, OfTheLastTicketGoesToOneOfTwoBuyers) {
   Lottery lottery({.tickets = 1, .provider = GetParam()});
   Buyer& ada = lottery.add_buyer();
