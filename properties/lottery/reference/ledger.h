@@ -273,8 +273,8 @@ class ReferenceLedger {
                                      const std::string& request) const;
   void end_sale(const std::set<std::string_view>& draws);
   Reply charge_card(Purchase& purchase, const lottery::Pay& command);
-  void pay_from(std::string_view payer,
-                Purchase& purchase);  // an account; it confirms the purchase
+  // Takes the price from the account `payer`, and confirms the purchase.
+  void pay_from(std::string_view payer, Purchase& purchase);
   // Null when the purchase can be paid now.
   std::optional<Reply> refusal_to_pay(Purchase& purchase, bool by_card);
 
