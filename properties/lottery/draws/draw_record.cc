@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "properties/lottery/draws/terms_of_game.h"
 #include "properties/lottery/reference/games.h"
 #include "properties/lottery/reference/results.h"
 #include "system/lottery/beacon/quicknet.h"
@@ -64,9 +65,12 @@ void find_prizes(const DrawRecord& record, const std::vector<std::int64_t>& numb
                  DrawCheck& result) {
   std::vector<std::int64_t> winners(record.game.tiers.size());
   for (const lottery::TicketRow& ticket : record.tickets) {
-    for (const std::int64_t tier : tiers_won(record.game, numbers, ticket.number, ticket.choice)) {
-      result.prizes.push_back({{ticket.number, tier}, ticket.owner, 0});
-      winners[static_cast<std::size_t>(tier)] += 1;
+    for (std::size_t tier = 0; tier < winners.size(); ++tier) {
+      if (wins_by_terms(record.game, tier, numbers, ticket)) {
+        result.prizes.push_back(
+            {{ticket.number, static_cast<std::int64_t>(tier)}, ticket.owner, 0});
+        winners[tier] += 1;
+      }
     }
   }
   std::vector<std::int64_t> amounts;
