@@ -133,16 +133,20 @@ env::awaitable<bool> ScriptedStaff::change_sale(StaffStep step) {
   co_return true;
 }
 
+// Each request to the back office is sent twice, because a repeated one must be harmless.
 env::awaitable<bool> ScriptedStaff::post(std::string target, std::string body) {
   constexpr std::chrono::seconds kTimeout(10);
-  rpc::HttpRequest request{.method = "POST", .target = std::move(target), .body = std::move(body)};
-  const traffic::HttpCaller::Outcome outcome =
-      co_await desks_.ask(desk_, std::move(request), env_.now() + kTimeout);
-  const bool is_definite = outcome.response && outcome.response->status < 500;
-  if (!is_definite) {
-    desk_ = (desk_ + 1) % options_.desks.size();
+  constexpr int kClicks = 2;
+  for (int click = 0; click < kClicks; ++click) {
+    rpc::HttpRequest request{.method = "POST", .target = target, .body = body};
+    const traffic::HttpCaller::Outcome outcome =
+        co_await desks_.ask(desk_, std::move(request), env_.now() + kTimeout);
+    if (!outcome.response || outcome.response->status >= 500) {
+      desk_ = (desk_ + 1) % options_.desks.size();
+      co_return false;
+    }
   }
-  co_return is_definite;
+  co_return true;
 }
 
 }  // namespace lottery
