@@ -52,12 +52,13 @@ struct Options {
   std::int64_t replicas = 3;  // of the ledger
   // How long the built-in bank keeps idempotency keys; 0: for ever.
   std::int64_t bank_keys_kept_s = 0;
-  bool archive = false;   // what is over moves to the archive after a second
-  std::int64_t seed = 1;  // decides latencies, keys and the winning numbers
+  bool archive = false;        // what is over moves to the archive after a second
+  bool small_batches = false;  // the pages, batches and caches of ledger, workers and bank are tiny
+  std::int64_t seed = 1;       // decides latencies, keys and the winning numbers
 };
 BOOST_DESCRIBE_STRUCT(Options, (),
                       (tickets, price, provider, game, draws, sale_s, replicas, bank_keys_kept_s,
-                       archive, seed))
+                       archive, small_batches, seed))
 
 enum class Call : std::uint8_t {
   // From an app server to the bank or provider.
@@ -79,13 +80,15 @@ BOOST_DESCRIBE_ENUM(Call, charge, refund, payout, look_up, record, hold, pay, sp
 enum class Pay : std::uint8_t {
   card,
   declined_card,
-  balance,      // and by card if the balance is too small
-  impatiently,  // by card, but cancels if the first response has no outcome
-  on_page,      // of the provider, if there is one; the seed decides how long that takes
-  cancel,       // gives the reserved tickets back
-  never,        // lets the reservation expire
+  balance,                // and by card if the balance is too small
+  declined_then_balance,  // as `balance`, after a declined card
+  impatiently,            // by card, but cancels if the first response has no outcome
+  on_page,                // of the provider, if there is one; the seed decides how long that takes
+  cancel,                 // gives the reserved tickets back
+  never,                  // lets the reservation expire
 };
-BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, impatiently, on_page, cancel, never)
+BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, declined_then_balance, impatiently, on_page,
+                    cancel, never)
 
 enum class Twice : std::uint8_t {
   same_key,      // the reservation and the payment are each sent twice

@@ -11,7 +11,7 @@ lottery::Try first_try(Pay pay) {
   return {.act = pay == Pay::cancel  ? lottery::Act::cancel
                  : pay == Pay::never ? lottery::Act::walk_away
                                      : lottery::Act::pay,
-          .declined = pay == Pay::declined_card,
+          .declined = pay == Pay::declined_card || pay == Pay::declined_then_balance,
           .gives_up_after = pay == Pay::impatiently ? 1 : 0,
           .from_balance = pay == Pay::balance,
           .checkout = pay == Pay::on_page                       ? lottery::Checkout::page
@@ -27,7 +27,9 @@ lottery::Intent purchase(const Options& options, std::int64_t tickets, Pay pay) 
   }
   return {.tickets = tickets,
           .choice = options.game == Game::numbered ? "777770" : "",
-          .tries = {first_try(pay), first_try(Pay::card), first_try(Pay::card)}};
+          .tries = {first_try(pay),
+                    first_try(pay == Pay::declined_then_balance ? Pay::balance : Pay::card),
+                    first_try(Pay::card)}};
 }
 
 // Errors: std::invalid_argument if another step of the driver is meant for it.

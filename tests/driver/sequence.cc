@@ -29,7 +29,7 @@ const std::vector<OptionChoices>& all_option_choices() {
       option<&Options::provider>({0, 1}), option<&Options::game>({0, 0, 1, 2}),
       option<&Options::draws>({1, 2}), option<&Options::sale_s>({300, 120, 120, 60, 20}),
       option<&Options::replicas>({3, 1}), option<&Options::bank_keys_kept_s>({0, 20}),
-      option<&Options::archive>({0, 0, 1}),
+      option<&Options::archive>({0, 0, 1}), option<&Options::small_batches>({0, 1}),
       option<&Options::seed>({1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})};
   return kAll;
 }

@@ -8,6 +8,7 @@
 #include "properties/engine/processes/apart.h"
 #include "properties/engine/trace/writer.h"
 #include "properties/lottery/game_json.h"
+#include "system/probe/threshold.h"
 #include "traces/lottery/play.h"
 #include "traces/lottery/trace_of.h"
 
@@ -47,6 +48,13 @@ properties::Scenario scenario_of(const Options& options) {
       {"controllers", 1}};
   if (options.provider) {
     json["provider_keys_kept_s"] = 86'400;
+  }
+  for (const auto& [name, threshold] : probe::thresholds()) {
+    const std::string owner = name.substr(0, name.find('.'));
+    if (options.small_batches &&
+        (owner == "ledger" || owner == "worker" || owner == "cashier" || owner == "bank")) {
+      json["thresholds"][name] = threshold.small.low;
+    }
   }
   return properties::scenario_from_json(json, "the options of the lottery");
 }

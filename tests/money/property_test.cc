@@ -16,7 +16,7 @@ const std::vector<Command> kCommands{
     {5, [](Lottery& it, Buyer& buyer) { it.staff().refund(buyer); }},
     {5,
      [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().correct_balance(buyer, amount); }},
-    {1,
+    {3,
      [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().decide_disputes(buyer, amount); }},
     {1, [](Lottery& it, Amount price) { it.staff().change_price(price); }},
     {1, [](Lottery& it) { it.staff().close_sale(); }},
@@ -32,7 +32,7 @@ const std::vector<Command> kCommands{
     {8, [](Lottery& it, Duration duration) { it.wait(duration); }},
     {4, [](Lottery& it, Call call) { it.run_until_request(call); }},
     {4, [](Lottery& it) { it.run_until_idle(); }},
-    {1, [](Lottery& it) { it.run_until_drawn(); }},
+    {2, [](Lottery& it) { it.run_until_drawn(); }},
 };
 
 // All other properties are checked in the background.
