@@ -61,6 +61,7 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"dispute", {"stripe.refund_waits_for_a_dispute"}},
       {"payout_bank", {"client.won"}},
       {"payout_provider", {"client.won"}},
+      {"prizes", {"prizes.range_was_a_part", "command.credit_prizes"}},
       {"restore", {"drill.restore_confirmed", "desk.stray_charge_refunded", "client.won"}},
       {"many_restores", {"drill.restore_confirmed", "desk.stray_charge_refunded"}},
       {"payout_doubt", {"cashier.outcome_unknown"}},

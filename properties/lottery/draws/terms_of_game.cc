@@ -4,8 +4,6 @@
 #include <cstdlib>
 #include <string>
 
-#include "system/input/format.h"
-
 namespace properties {
 namespace {
 
@@ -28,12 +26,16 @@ bool wins_by_terms(const lottery::Game& game, std::size_t tier,
                    const std::vector<std::int64_t>& drawn, const lottery::TicketRow& ticket) {
   const lottery::Tier& terms = game.tiers.at(tier);
   if (game.kind == lottery::kNumbered) {
-    return digits_win(terms, fmt::to_string(fmt::join(drawn, "")), ticket.choice);
+    std::string digits;
+    for (const std::int64_t digit : drawn) {
+      digits += std::to_string(digit);
+    }
+    return digits_win(terms, digits, ticket.choice);
   }
   if (game.kind == lottery::kPick) {
     const std::string chosen = "-" + ticket.choice + "-";
     return std::ranges::count_if(drawn, [&](std::int64_t number) {
-             return chosen.find(fmt::format("-{}-", number)) != std::string::npos;
+             return chosen.find("-" + std::to_string(number) + "-") != std::string::npos;
            }) == terms.figure;
   }
   const auto found = std::ranges::find(drawn, ticket.number);

@@ -2,26 +2,32 @@
 
 #include <algorithm>
 
-#include "system/rpc/binary.h"
+#include "system/rpc/codec.h"
 
 namespace properties {
 namespace {
 
 using lottery::Reply;
 
-// Everything that identifies a request. What a buyer has seen of the stock decides nothing.
+// Everything that identifies a request. What a buyer has seen of the stock decides nothing. Each
+// text has its length in front, so that different requests cannot give the same result.
 template <class Command>
 std::string request_of(const Command& command) {
-  rpc::Writer writer;
-  writer.text(Command::kType);
+  std::string request(Command::kType);
   boost::mp11::mp_for_each<boost::describe::describe_members<Command, boost::describe::mod_public>>(
       [&](auto member) {
         constexpr std::string_view kName = decltype(member)::name;
         if constexpr (kName != "user" && kName != "key" && kName != "seen_available") {
-          rpc::pack_into(writer, command.*member.pointer);
+          const auto& value = command.*member.pointer;
+          request += ':';
+          if constexpr (std::is_same_v<decltype(value), const std::string&>) {
+            request.append(std::to_string(value.size())).append(":").append(value);
+          } else {
+            rpc::append_json(request, value);
+          }
         }
       });
-  return writer.take();
+  return request;
 }
 
 }  // namespace
