@@ -67,14 +67,14 @@ class Statements {
   void note_price(const Request& request);
   bool is_matched(const lottery::BankMoved& row) const;
 
-  std::map<std::string, std::int64_t> prices_;      // by draw, as last published
-  std::map<std::string, Order> orders_;             // by purchase
-  std::map<std::string, std::string> payees_;       // by payout
+  std::map<std::string, std::int64_t> prices_;  // by draw, as last published
+  std::map<std::string, Order> orders_;         // by purchase
+  std::map<std::string, std::string> payees_;   // by payout
   // By the id under which staff settle them, and their key. A bank that has lost its disk uses the
   // same ids again.
   std::map<std::pair<std::string, std::string>, lottery::BankMoved> rows_;
-  std::map<std::string, std::string> settled_;      // for whom, by that id
-  std::map<std::string, Adjustment> taken_back_;    // by dispute
+  std::map<std::string, std::string> settled_;                               // for whom, by that id
+  std::map<std::string, Adjustment> taken_back_;                             // by dispute
   std::map<std::pair<std::string, std::string>, std::int64_t> corrections_;  // by user and id
 };
 
