@@ -140,8 +140,8 @@ class FaultMoves {
     return {with(clog, "for all calls of its link")};
   }
 
-  // A delayed request may have met a periodic job by chance, between two of its own calls, and the
-  // least edit ends that. A delay of the second call makes the job come in between.
+  // A periodic job may have run between two calls of the delayed request only by chance, so any
+  // edit can hide the failure. Delaying the second call makes the job run between them again.
   std::vector<Neighbour> inside_request() const {
     const std::vector<std::size_t> requests = calls_at_site_of(run_, fault_);
     std::set<std::string> operations;
