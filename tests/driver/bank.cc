@@ -15,7 +15,7 @@ struct Setting {
   std::int64_t value = 1'000'000;
 };
 
-constexpr auto kSettings = std::to_array<Setting>({
+constexpr auto kSingleTroubles = std::to_array<Setting>({
     {.trouble = Trouble::late_news, .name = "bank.settlement_lag_ms", .value = 30'000},
     {.trouble = Trouble::late_news, .name = bank::kListLag, .value = 30'000},
     {.trouble = Trouble::late_news, .name = bank::kEventLost.setting},
@@ -34,11 +34,23 @@ constexpr auto kSettings = std::to_array<Setting>({
     {.trouble = Trouble::no_funds, .name = bank::kBalanceLow.setting},
 });
 
+std::vector<Setting> all_settings() {
+  constexpr std::int64_t kOneInFive_ppm = 200'000;
+  std::vector<Setting> all(kSingleTroubles.begin(), kSingleTroubles.end());
+  std::vector<std::string_view> chances{"bank.mute_ppm", "bank.fail_after_ppm", "bank.refuse_ppm",
+                                        "bank.forget_ppm"};
+  std::ranges::transform(bank::kTroubles, std::back_inserter(chances), &bank::Trouble::setting);
+  for (const std::string_view name : chances) {
+    all.push_back({.trouble = Trouble::erratic, .name = name, .value = kOneInFive_ppm});
+  }
+  return all;
+}
+
 }  // namespace
 
 std::vector<Trouble> Bank::troubles() const {
   std::vector<Trouble> own;
-  for (const Setting& setting : kSettings) {
+  for (const Setting& setting : all_settings()) {
     if (setting.name.starts_with(name) && std::ranges::count(own, setting.trouble) == 0) {
       own.push_back(setting.trouble);
     }
@@ -52,7 +64,7 @@ void Bank::misbehave(Trouble trouble, Duration duration) {
     ADD_FAILURE() << code_of(trouble)
                   << " needs .provider = " << code_of(!session_->options().provider);
   }
-  for (const Setting& setting : kSettings) {
+  for (const Setting& setting : all_settings()) {
     if (setting.trouble == trouble && setting.name.starts_with(name)) {
       faults::Fault fault = fault_at(faults::Kind::setting, {name}, duration);
       fault.name = setting.name;

@@ -107,17 +107,10 @@ struct Choices<Call> {
 
 template <>
 struct Choices<Trouble> {
-  static constexpr int kCount = 18;  // the bank has 6, and the provider 9
+  static constexpr int kCount = 70;  // the bank has 7, and the provider 10
   static Trouble at(Lottery& lottery, int choice) {
     const std::vector<Trouble> troubles = lottery.bank().troubles();
-    const Trouble trouble = troubles.at(choice % troubles.size());
-    // Together, these two leave a payout in doubt until staff return it a day later, so a lottery
-    // gets only one of them. The scene payout_doubt has that path.
-    if (lottery.options().provider &&
-        (trouble == Trouble::errors || trouble == Trouble::no_funds)) {
-      return lottery.options().seed % 4 == 0 ? Trouble::no_funds : Trouble::errors;
-    }
-    return trouble;
+    return troubles.at(choice % troubles.size());
   }
 };
 

@@ -97,6 +97,11 @@ Buyer& Lottery::add_buyer() {
                      .code = kBuyerNames.at(buyers_.size())};
   session_->transcribe("Buyer& " + browser.code + " = lottery.add_buyer");
   session_->add_user(browser.name);
+  if (options().balance != 0) {
+    session_->take({.deed = lottery::StaffDeed::correct_balance,
+                    .user = browser.name,
+                    .amount = options().balance});
+  }
   return buyers_.emplace_back(*session_, browser);
 }
 
@@ -217,6 +222,16 @@ std::size_t Lottery::faults_injected() const {
   return static_cast<std::size_t>(
       std::ranges::count_if(session_->report().value().outcomes,
                             [](faults::Outcome it) { return it > faults::Outcome::no_effect; }));
+}
+
+std::vector<std::string> Lottery::probes_hit() const {
+  std::vector<std::string> names;
+  for (const auto& [name, hits] : session_->report().value().probes) {
+    if (hits > 0) {
+      names.push_back(name);
+    }
+  }
+  return names;
 }
 
 void Lottery::save_trace() { session_->save_trace(); }

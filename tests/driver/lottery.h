@@ -44,7 +44,8 @@ BOOST_DESCRIBE_ENUM(Game, special, numbered, pick)
 struct Options {
   std::int64_t tickets = 10;  // in each draw
   std::int64_t price = 499;
-  bool provider = false;  // payments go through the payment provider, and not the built-in bank
+  std::int64_t balance = 0;  // what staff give each new buyer
+  bool provider = false;     // payments go through the payment provider, and not the built-in bank
   Game game = Game::special;
   std::int64_t draws = 1;
   // From the start to the close of the first draw, and on to that of the next.
@@ -57,8 +58,8 @@ struct Options {
   std::int64_t seed = 1;       // decides latencies, keys and the winning numbers
 };
 BOOST_DESCRIBE_STRUCT(Options, (),
-                      (tickets, price, provider, game, draws, sale_s, replicas, bank_keys_kept_s,
-                       archive, small_batches, seed))
+                      (tickets, price, balance, provider, game, draws, sale_s, replicas,
+                       bank_keys_kept_s, archive, small_batches, seed))
 
 enum class Call : std::uint8_t {
   // From an app server to the bank or provider.
@@ -84,18 +85,21 @@ enum class Pay : std::uint8_t {
   declined_then_balance,  // as `balance`, after a declined card
   impatiently,            // by card, but cancels if the first response has no outcome
   on_page,                // of the provider, if there is one; the seed decides how long that takes
+  slowly,                 // by card, after 3 s
+  at_the_last_moment,     // by card, as the reservation expires
   cancel,                 // gives the reserved tickets back
   never,                  // lets the reservation expire
 };
 BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, declined_then_balance, impatiently, on_page,
-                    cancel, never)
+                    slowly, at_the_last_moment, cancel, never)
 
 enum class Twice : std::uint8_t {
   same_key,      // the reservation and the payment are each sent twice
   two_tabs,      // the second payment has an idempotency key of its own
   from_balance,  // as the first, but paid from the balance
+  other_cart,    // the second reservation has the same key, but asks for something else
 };
-BOOST_DESCRIBE_ENUM(Twice, same_key, two_tabs, from_balance)
+BOOST_DESCRIBE_ENUM(Twice, same_key, two_tabs, from_balance, other_cart)
 
 enum class Payout : std::uint8_t { plain, sent_twice, wrong_account };
 BOOST_DESCRIBE_ENUM(Payout, plain, sent_twice, wrong_account)
@@ -106,6 +110,7 @@ enum class Trouble : std::uint8_t {
   errors,        // a 5xx for requests that it carries out
   slow,
   overloaded,  // it refuses most requests
+  erratic,     // each trouble that it can have strikes one request in five
   // Only the built-in bank.
   forgotten_keys,  // so it carries out a repeated charge again
   // Only the provider.
@@ -114,8 +119,8 @@ enum class Trouble : std::uint8_t {
   processing,  // payments stay open for a while, and some then fail
   no_funds,    // for payouts
 };
-BOOST_DESCRIBE_ENUM(Trouble, late_news, no_responses, errors, slow, overloaded, forgotten_keys,
-                    failing_refunds, disputes, processing, no_funds)
+BOOST_DESCRIBE_ENUM(Trouble, late_news, no_responses, errors, slow, overloaded, erratic,
+                    forgotten_keys, failing_refunds, disputes, processing, no_funds)
 
 class Session;
 
@@ -253,6 +258,8 @@ class Lottery {
   void finish();
   // The faults that have taken effect. REQUIRES: after finish().
   std::size_t faults_injected() const;
+  // The probes that the run has hit, such as "saga.hold_ran_out". REQUIRES: after finish().
+  std::vector<std::string> probes_hit() const;
   // Prints where the trace is. REQUIRES: after finish().
   void save_trace();
 

@@ -8,7 +8,11 @@ namespace {
 constexpr std::int64_t kSecondPress_ms = 5;
 
 lottery::Try first_try(Pay pay) {
-  return {.act = pay == Pay::cancel  ? lottery::Act::cancel
+  const Duration thinks = pay == Pay::slowly               ? 3s
+                          : pay == Pay::at_the_last_moment ? kReservation - 100ms
+                                                           : 0s;
+  return {.think_ms = thinks.count(),
+          .act = pay == Pay::cancel  ? lottery::Act::cancel
                  : pay == Pay::never ? lottery::Act::walk_away
                                      : lottery::Act::pay,
           .declined = pay == Pay::declined_card || pay == Pay::declined_then_balance,
@@ -43,11 +47,6 @@ void check_request(const UserRequest& request, bool is_about_a_purchase) {
   }
 }
 
-void take(Session& session, const lottery::StaffStep& step) {
-  session.add_step(step);
-  session.run_until([&] { return !session.is_staff_busy(); }, 1ms, 30s);
-}
-
 }  // namespace
 
 void Buyer::buy(std::int64_t tickets, Pay pay) {
@@ -61,6 +60,7 @@ void Buyer::submit_twice(std::int64_t tickets, Twice how) {
   lottery::Intent intent =
       purchase(session_->options(), tickets, how == Twice::from_balance ? Pay::balance : Pay::card);
   intent.press_again_ms = intent.tries.front().press_again_ms = kSecondPress_ms;
+  intent.other_cart = how == Twice::other_cart;
   intent.tries.front().other_tab = how == Twice::two_tabs;
   session_->add_intent(name, std::move(intent));
   ++orders_;
@@ -100,34 +100,34 @@ std::int64_t Buyer::balance() const { return session_->records().balance_of(name
 
 void Staff::refund(const Buyer& buyer) {
   session_->transcribe("lottery.staff().refund", buyer);
-  take(*session_, {.deed = lottery::StaffDeed::refund, .user = buyer.name});
+  session_->take({.deed = lottery::StaffDeed::refund, .user = buyer.name});
 }
 
 void Staff::correct_balance(const Buyer& buyer, std::int64_t amount) {
   session_->transcribe("lottery.staff().correct_balance", buyer, amount);
-  take(*session_,
-       {.deed = lottery::StaffDeed::correct_balance, .user = buyer.name, .amount = amount});
+  session_->take(
+      {.deed = lottery::StaffDeed::correct_balance, .user = buyer.name, .amount = amount});
 }
 
 void Staff::decide_disputes(const Buyer& buyer, std::int64_t take_back) {
   session_->transcribe("lottery.staff().decide_disputes", buyer, take_back);
-  take(*session_,
-       {.deed = lottery::StaffDeed::decide_disputes, .user = buyer.name, .amount = take_back});
+  session_->take(
+      {.deed = lottery::StaffDeed::decide_disputes, .user = buyer.name, .amount = take_back});
 }
 
 void Staff::change_price(std::int64_t price) {
   session_->transcribe("lottery.staff().change_price", price);
-  take(*session_, {.deed = lottery::StaffDeed::change_price, .amount = price});
+  session_->take({.deed = lottery::StaffDeed::change_price, .amount = price});
 }
 
 void Staff::close_sale() {
   session_->transcribe("lottery.staff().close_sale");
-  take(*session_, {.deed = lottery::StaffDeed::close_sale});
+  session_->take({.deed = lottery::StaffDeed::close_sale});
 }
 
 void Staff::post(const StaffRequest& request) {
   session_->transcribe("lottery.staff().post", request);
-  take(*session_, {.deed = lottery::StaffDeed::post, .posts = request.post});
+  session_->take({.deed = lottery::StaffDeed::post, .posts = request.post});
 }
 
 }  // namespace driver

@@ -1,11 +1,21 @@
 #include "tests/driver/sequence.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <ostream>
+#include <string_view>
 
 namespace driver {
 namespace {
+
+constexpr std::size_t kStepsMin = 8;
+constexpr std::size_t kStepsMax = 40;
+
+// The probes of these areas say nothing about money.
+constexpr auto kOtherAreas = std::to_array<std::string_view>(
+    {"caller", "controller", "disk", "edge", "excuse", "fault", "host", "locks", "network",
+     "planner", "raft", "replica", "rpc", "store", "traffic"});
 
 struct OptionChoices {
   std::vector<std::int64_t> values;  // the first is the default
@@ -22,14 +32,15 @@ OptionChoices option(std::vector<std::int64_t> values) {
 
 const std::vector<OptionChoices>& all_option_choices() {
   static const std::vector<OptionChoices> kAll{
-      option<&Options::tickets>({10, 1, 2, 3, 150, 150}),
+      option<&Options::tickets>({10, 1, 2, 3, 150, 150, 150, 150}),
       // The provider refuses to charge less than 50. The last two overflow 32 bits when they are
       // multiplied.
       option<&Options::price>({499, 499, 499, 100, 51, 50, 49, 1, 0, 12'345, 999'999'999}),
-      option<&Options::provider>({0, 1}), option<&Options::game>({0, 0, 1, 2}),
-      option<&Options::draws>({1, 2}), option<&Options::sale_s>({300, 120, 120, 60, 20}),
-      option<&Options::replicas>({3, 1}), option<&Options::bank_keys_kept_s>({0, 20}),
-      option<&Options::archive>({0, 0, 1}), option<&Options::small_batches>({0, 1}),
+      option<&Options::balance>({0, 700, 10'000}), option<&Options::provider>({0, 1}),
+      option<&Options::game>({0, 0, 1, 2}), option<&Options::draws>({1, 2, 4, 4, 4}),
+      option<&Options::sale_s>({300, 90, 60, 60, 40, 40, 20}), option<&Options::replicas>({3, 1}),
+      option<&Options::bank_keys_kept_s>({0, 20}), option<&Options::archive>({0, 0, 1}),
+      option<&Options::small_batches>({0, 1}),
       option<&Options::seed>({1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})};
   return kAll;
 }
@@ -41,23 +52,42 @@ int below(std::size_t end) {
 
 // Each sequence lacks a part of the commands, so that the others come more often (swarm testing).
 // The first is in all.
-Sequence draw_sequence(const std::vector<Command>& commands) {
-  constexpr std::size_t kStepsMin = 4;
-  constexpr std::size_t kStepsMax = 28;
-  Sequence sequence;
-  for (const OptionChoices& option : all_option_choices()) {
-    sequence.option_choices.push_back(below(option.values.size()));
-  }
+std::vector<Sequence::Step> draw_steps(const std::vector<Command>& commands, std::size_t count) {
   std::vector<std::size_t> urn;
   for (std::size_t i = 0; i < commands.size(); ++i) {
     urn.insert(urn.end(), i == 0 || below(3) != 0 ? commands[i].weight : 0, i);
   }
-  sequence.steps.resize(kStepsMin + below(kStepsMax - kStepsMin + 1));
-  for (Sequence::Step& step : sequence.steps) {
+  std::vector<Sequence::Step> steps(count);
+  for (Sequence::Step& step : steps) {
     step.command = urn.at(below(urn.size()));
-    for (const int count : commands[step.command].choice_counts) {
-      step.choices.push_back(below(count));
+    for (const int choices : commands[step.command].choice_counts) {
+      step.choices.push_back(below(choices));
     }
+  }
+  return steps;
+}
+
+Sequence draw_sequence(const std::vector<Command>& commands) {
+  Sequence sequence;
+  for (const OptionChoices& option : all_option_choices()) {
+    sequence.option_choices.push_back(below(option.values.size()));
+  }
+  sequence.steps = draw_steps(commands, kStepsMin + below(kStepsMax - kStepsMin + 1));
+  return sequence;
+}
+
+// Most of it stays, so that it is likely to reach the same situation and go on from there.
+Sequence mutated(Sequence sequence, const std::vector<Command>& commands) {
+  constexpr std::size_t kNewSteps = 8;
+  std::vector<Sequence::Step>& steps = sequence.steps;
+  const int option = below(sequence.option_choices.size());
+  sequence.option_choices[option] = below(all_option_choices()[option].values.size());
+  while (steps.size() + kNewSteps > kStepsMax) {
+    steps.erase(steps.begin() + below(steps.size()));
+  }
+  for (Sequence::Step& step : draw_steps(commands, kNewSteps)) {
+    const int later = below(steps.size() + 1);
+    steps.insert(steps.begin() + std::max(later, below(steps.size() + 1)), std::move(step));
   }
   return sequence;
 }
@@ -116,10 +146,46 @@ std::ostream& operator<<(std::ostream& out, const Sequence& sequence) {
   return out << sequence.steps.size() << " steps";
 }
 
-rc::Gen<Sequence> any_sequence(const std::vector<Command>& commands) {
-  return rc::gen::shrink(
-      rc::gen::noShrink(rc::gen::exec([&commands] { return draw_sequence(commands); })),
-      &shrinks_of);
+void Corpus::add(const Sequence& sequence, const std::vector<std::string>& probes_hit) {
+  if (const auto parent = by_probe_.find(sequence.parent_probe); parent != by_probe_.end()) {
+    ++parent->second.uses;
+  }
+  for (const std::string& probe : probes_hit) {
+    if (std::ranges::count(kOtherAreas, probe.substr(0, probe.find('.'))) == 0) {
+      Entry& entry = by_probe_[probe];
+      entry.latest = sequence;
+      entry.uses += probe == sequence.parent_probe ? 0 : 1;
+    }
+  }
+}
+
+std::optional<Sequence> Corpus::draw() const {
+  constexpr std::size_t kWeightOfOneUse = 1'000'000;
+  const auto weight_of = [](const Entry& entry) {
+    return static_cast<int>(1 + (kWeightOfOneUse / (entry.uses * entry.uses)));
+  };
+  int total = 0;
+  for (const auto& [probe, entry] : by_probe_) {
+    total += weight_of(entry);
+  }
+  int rest = total == 0 ? 0 : below(total);
+  for (const auto& [probe, entry] : by_probe_) {
+    rest -= weight_of(entry);
+    if (rest < 0) {
+      Sequence sequence = entry.latest;
+      sequence.parent_probe = probe;
+      return sequence;
+    }
+  }
+  return std::nullopt;
+}
+
+rc::Gen<Sequence> any_sequence(const std::vector<Command>& commands, const Corpus& corpus) {
+  const auto draw = [&commands, &corpus] {
+    std::optional<Sequence> original = below(2) == 0 ? std::nullopt : corpus.draw();
+    return original ? mutated(*std::move(original), commands) : draw_sequence(commands);
+  };
+  return rc::gen::shrink(rc::gen::noShrink(rc::gen::exec(draw)), &shrinks_of);
 }
 
 }  // namespace driver

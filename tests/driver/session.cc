@@ -19,6 +19,8 @@ constexpr std::size_t kFaultsMax = 1000;
 constexpr std::int64_t kBuyersMax = 12;
 constexpr Duration kOnSale = 2500ms;  // by then the ledger has a leader, and the draws are open
 constexpr std::chrono::seconds kGrace = 5min;
+// Staff may return a payout with an unknown outcome after this time, so it is less than kGrace.
+constexpr std::chrono::seconds kProviderKeysKept = 4min;
 
 // The reader of scenarios checks the options.
 properties::Scenario scenario_of(const Options& options) {
@@ -38,7 +40,7 @@ properties::Scenario scenario_of(const Options& options) {
       {"capacity", options.tickets},
       {"price", options.price},
       {"game", properties::to_json(game_of(static_cast<properties::SmallGame>(options.game)))},
-      {"hold_ttl_s", 8},
+      {"hold_ttl_s", kReservation.count()},
       {"beacon_period_s", 1},
       {"provider", options.provider},
       {"bank_keys_kept_s", options.bank_keys_kept_s},
@@ -47,7 +49,10 @@ properties::Scenario scenario_of(const Options& options) {
       {"learners", 0},
       {"controllers", 1}};
   if (options.provider) {
-    json["provider_keys_kept_s"] = 86'400;
+    json["provider_keys_kept_s"] = kProviderKeysKept.count();
+  }
+  if (options.game == Game::numbered) {  // so that a ticket can win in two tiers
+    json["game"]["tiers"].push_back({{"match", "last"}, {"figure", 1}, {"amount", 50}});
   }
   for (const auto& [name, threshold] : probe::thresholds()) {
     const std::string owner = name.substr(0, name.find('.'));
@@ -131,10 +136,10 @@ void Session::add_intent(const std::string& user, lottery::Intent intent) {
   wait(1ms);
 }
 
-void Session::add_step(lottery::StaffStep step) {
+void Session::take(lottery::StaffStep step) {
   step.at_ms = next_ms();
   universe().add_step(std::move(step));
-  wait(1ms);
+  run_until([this] { return !universe().is_staff_busy(); }, 1ms, 30s);
 }
 
 void Session::add_fault(faults::Fault fault) {

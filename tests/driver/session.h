@@ -18,6 +18,8 @@
 
 namespace driver {
 
+inline constexpr std::chrono::seconds kReservation = 8s;  // how long tickets are held
+
 // Session::add_fault() sets its time.
 faults::Fault fault_at(faults::Kind kind, std::vector<std::string> hosts, Duration duration);
 
@@ -43,17 +45,17 @@ class Session {
   // Each of these takes effect in the next millisecond, and runs until then.
   void add_user(const std::string& name);
   void add_intent(const std::string& user, lottery::Intent intent);
-  void add_step(lottery::StaffStep step);
   void add_fault(faults::Fault fault);
   void heal();
 
+  // Returns when staff have taken it, or after 30 s.
+  void take(lottery::StaffStep step);
   void wait(Duration duration);
   // Asks `is_reached` every `interval`. False: it was not true within `limit`.
   bool run_until(const std::function<bool()>& is_reached, Duration interval, Duration limit);
   bool run_until(const faults::AtCall& site);
   bool run_until_idle();
   std::string unfinished() { return universe().unfinished(); }
-  bool is_staff_busy() { return universe().is_staff_busy(); }
   std::size_t waiting_faults();
 
   void finish();

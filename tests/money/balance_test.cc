@@ -92,5 +92,18 @@ TEST(Refund, FollowsAChargeThatComesAfterTheClose) {
   EXPECT_EQ(lottery.bank().refunds_of(ada), Amounts{499});
 }
 
+TEST(PayoutInDoubt, IsReturnedByStaff) {
+  Lottery lottery({.balance = 700, .provider = true});
+  Buyer& ada = lottery.add_buyer();
+  lottery.bank().misbehave(Trouble::no_funds);
+  lottery.bank().misbehave(Trouble::errors);
+  ada.withdraw(700);
+  lottery.wait(60s);
+  EXPECT_EQ(ada.balance(), 0);
+  lottery.run_until_idle();
+  EXPECT_TRUE(lottery.bank().payouts_of(ada).empty());
+  EXPECT_EQ(ada.balance(), 700);
+}
+
 }  // namespace
 }  // namespace driver

@@ -5,6 +5,7 @@
 
 #include "faults/input.h"
 #include "tests/driver/commands.h"
+#include "tests/driver/sequence.h"
 #include "tests/support/folder.h"
 #include "traces/lottery/lottery_system.h"
 
@@ -133,6 +134,25 @@ TEST_F(Driver, RefusesOptionsAndStepsThatCannotBe) {
   EXPECT_NONFATAL_FAILURE(lottery.bank().misbehave(Trouble::disputes), "needs .provider = true");
   lottery.finish();
   EXPECT_THROW(lottery.wait(1s), std::logic_error);
+}
+
+TEST_F(Driver, MutatesMostlyWhatHasReachedARareSituationOfTheMoneyPaths) {
+  const auto of_length = [](std::size_t steps) {
+    return Sequence{.option_choices = {}, .steps = std::vector<Sequence::Step>(steps)};
+  };
+  Corpus corpus;
+  corpus.add(of_length(1), {"saga.usual", "saga.rare"});
+  corpus.add(of_length(2), {"raft.rare"});
+  for (int i = 0; i < 20; ++i) {
+    corpus.add(of_length(3), {"saga.usual"});
+  }
+  std::map<std::size_t, int> drawn;
+  const auto length = rc::gen::exec([&] { return corpus.draw().value().steps.size(); });
+  for (std::uint64_t seed = 0; seed < 100; ++seed) {
+    ++drawn[length(rc::Random(seed)).value()];
+  }
+  EXPECT_GT(drawn[1], 90);
+  EXPECT_EQ(drawn[2], 0);
 }
 
 TEST_F(Driver, ShrinksAFailedExpectationToTheStepsThatItNeeds) {

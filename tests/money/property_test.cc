@@ -8,30 +8,35 @@ namespace {
 
 const std::vector<Command> kCommands{
     // The number is a weight.
-    {12, [](Buyer& buyer, Count tickets, Pay pay) { buyer.buy(tickets, pay); }},
-    {4, [](Buyer& buyer, Count tickets, Twice how) { buyer.submit_twice(tickets, how); }},
-    {2, [](Buyer& buyer, Amount amount, Payout how) { buyer.withdraw(amount, how); }},
-    {2, [](Buyer& buyer, Payout how) { buyer.withdraw(buyer.balance(), how); }},
+    {28, [](Buyer& buyer, Count tickets, Pay pay) { buyer.buy(tickets, pay); }},
+    {8, [](Buyer& buyer, Count tickets, Twice how) { buyer.submit_twice(tickets, how); }},
+    {5, [](Buyer& buyer, Amount amount, Payout how) { buyer.withdraw(amount, how); }},
+    {3, [](Buyer& buyer, Payout how) { buyer.withdraw(buyer.balance(), how); }},
+    {1,
+     [](Buyer& buyer, Amount amount) {
+       buyer.post(lottery::SetLimit{.kind = "deposits", .days = 1, .amount = amount});
+     }},
+    {1, [](Buyer& buyer) { buyer.post(lottery::TakeBreak{.days = 1}); }},
 
-    {5, [](Lottery& it, Buyer& buyer) { it.staff().refund(buyer); }},
+    {10, [](Lottery& it, Buyer& buyer) { it.staff().refund(buyer); }},
     {5,
      [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().correct_balance(buyer, amount); }},
-    {3,
+    {6,
      [](Lottery& it, Buyer& buyer, Amount amount) { it.staff().decide_disputes(buyer, amount); }},
-    {1, [](Lottery& it, Amount price) { it.staff().change_price(price); }},
+    {2, [](Lottery& it, Amount price) { it.staff().change_price(price); }},
     {1, [](Lottery& it) { it.staff().close_sale(); }},
 
-    {3, [](Lottery& it, Host host, Duration down) { it.crash(host, down); }},
-    {2, [](Lottery& it, Host host) { it.cut_power(host); }},
+    {5, [](Lottery& it, Host host, Duration down) { it.crash(host, down); }},
+    {3, [](Lottery& it, Host host) { it.cut_power(host); }},
     {2, [](Lottery& it, Host host) { it.partition(host); }},
-    {2, [](Lottery& it) { it.heal(); }},
-    {3, [](Lottery& it, Call call) { it.drop_next_response(call); }},
-    {2, [](Lottery& it, Call call, Duration delay) { it.delay_next_request(call, delay); }},
-    {6, [](Lottery& it, Trouble trouble) { it.bank().misbehave(trouble); }},
+    {3, [](Lottery& it) { it.heal(); }},
+    {6, [](Lottery& it, Call call) { it.drop_next_response(call); }},
+    {4, [](Lottery& it, Call call, Duration delay) { it.delay_next_request(call, delay); }},
+    {10, [](Lottery& it, Trouble trouble) { it.bank().misbehave(trouble); }},
 
-    {8, [](Lottery& it, Duration duration) { it.wait(duration); }},
-    {4, [](Lottery& it, Call call) { it.run_until_request(call); }},
-    {4, [](Lottery& it) { it.run_until_idle(); }},
+    {12, [](Lottery& it, Duration duration) { it.wait(duration); }},
+    {7, [](Lottery& it, Call call) { it.run_until_request(call); }},
+    {6, [](Lottery& it) { it.run_until_idle(); }},
     {2, [](Lottery& it) { it.run_until_drawn(); }},
 };
 
@@ -48,7 +53,7 @@ void expect_promises(Lottery& lottery) {
   }
 }
 
-TEST(Money, NeverOversellsOrChargesTwice) { check_sequences(400, kCommands, expect_promises); }
+TEST(Money, NeverOversellsOrChargesTwice) { check_sequences(150, kCommands, expect_promises); }
 
 }  // namespace
 }  // namespace driver

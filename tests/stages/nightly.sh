@@ -103,7 +103,7 @@ generated_bugs() {
 
 money_bugs() {
   local bugs=(M15 M25 M78 M79 M80)
-  RC_PARAMS="seed=$SEED max_success=$(size 300 10000)" env -C "$build" ./tests_money --gtest_filter='Money.*'
+  RC_PARAMS="seed=$SEED max_success=$(size 500 15000)" env -C "$build" ./tests_money --gtest_filter='Money.*'
   SEED=1 tests/money_bugs "$build" "${bugs[@]}"  # chance may let a bug through, so this seed is fixed
 }
 
