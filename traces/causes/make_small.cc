@@ -92,9 +92,10 @@ void shrink_recipe(const runs::System& system, const Search& search, Reach reach
   }
 }
 
-// Users go first, in bulk, because all later runs are cheaper without them. The faults get up to
-// half of what is left, unless it is only for them. The rest of the search makes another run, whose
-// faults have to be tried again, so it leaves a quarter of what is left.
+// Users go first, in bulk, because all later runs are cheaper without them. That may take half of
+// the budget. The other half is kept for the faults, which name the cause; with `is_for_faults`
+// they get all. The rest of the search makes another run, whose faults have to be tried again, so
+// it leaves a quarter of what is left.
 Shrunk shrunk_from(const runs::System& system, const traces::Trace& original, Search search,
                    double spent_s) {
   search.budget_s -= spent_s / static_cast<double>(Budget(search, original).jobs());
@@ -109,7 +110,7 @@ Shrunk shrunk_from(const runs::System& system, const traces::Trace& original, Se
   const std::size_t guessing_runs = shrunk.runs;
   rest = guessing_runs == 0 ? search : budget.rest();
   if (rest) {
-    remove_needless_faults(system, share_of(*rest, search.is_for_faults ? 1 : 2), spent_s, shrunk);
+    remove_needless_faults(system, share_of(search, search.is_for_faults ? 1 : 2), spent_s, shrunk);
     budget.count(shrunk.runs - guessing_runs);
     rest = budget.rest();
   }
