@@ -105,6 +105,14 @@ money_bugs() {
   local bugs=(M15 M25 M78 M79 M80)
   RC_PARAMS="seed=$SEED max_success=$(size 500 15000)" env -C "$build" ./tests_money --gtest_filter='Money.*'
   SEED=1 tests/money_bugs "$build" "${bugs[@]}"  # chance may let a bug through, so this seed is fixed
+  local id code
+  for id in M78 M79 M80 M81; do  # with any seeds, the first runs of fuzz catch these
+    rm -rf "$build/money_bugs/fuzz" && mkdir "$build/money_bugs/fuzz"
+    code=0
+    env -C "$build/money_bugs/fuzz" "../../bugs/drawproof-$id" fuzz --search aimed --runs 200 --seed-base "$SEED" \
+      --stop-at-first --shrink 0 || code=$?
+    ((code == 1))
+  done
 }
 
 demos() {

@@ -62,6 +62,8 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"payout_bank", {"client.won"}},
       {"payout_provider", {"client.won"}},
       {"prizes", {"prizes.range_was_a_part", "command.credit_prizes"}},
+      {"lotto", {"saga.sold_out", "draws.jackpot_grew", "command.credit_prizes"}},
+      {"restarts", {"fault.power_cut", "fault.crash", "command.record_payout"}},
       {"restore", {"drill.restore_confirmed", "desk.stray_charge_refunded", "client.won"}},
       {"many_restores", {"drill.restore_confirmed", "desk.stray_charge_refunded"}},
       {"payout_doubt", {"cashier.outcome_unknown"}},

@@ -1,9 +1,11 @@
 // S13: each prize is credited once, with the right amount, to the owner of the ticket; nobody else
 // gets anything; and nothing is left on the accounts of a settled draw. Every ticket is checked and
-// every win is found, also one that pays nothing.
+// every win is found, also one that pays nothing. What a draw of a series does not pay out of its
+// pool is kept for the later draws.
 //
 // Oracle: every ticket of the final books is checked again, and compared with the transfers to the
 // balances. Nothing may be left on the accounts of a settled draw.
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -24,6 +26,8 @@ class PrizesPaid final : public Property {
                     std::int64_t wins);
   void check_accounts(simnet::Time at, store::Database& books, const DrawRecord& record);
   void check_terms(simnet::Time at, const DrawRecord& record);
+  void check_series(simnet::Time at, store::Database& books,
+                    const std::vector<DrawRecord>& records);
 };
 
 namespace {
@@ -116,9 +120,38 @@ void PrizesPaid::check_terms(simnet::Time at, const DrawRecord& record) {
   }
 }
 
+// Fixed prizes are paid from the reserve, and not from the pool.
+void PrizesPaid::check_series(simnet::Time at, store::Database& books,
+                              const std::vector<DrawRecord>& records) {
+  std::map<std::string, std::int64_t> left;  // by series
+  store::Query query = books.query("SELECT draw, series FROM games WHERE series <> ''");
+  while (query.step()) {
+    const auto record = std::ranges::find(records, query.text(0), &DrawRecord::draw);
+    if (record == records.end()) {
+      continue;
+    }
+    std::int64_t& amount = left[query.text(1)];
+    amount -= record->jackpot;
+    if (record->state == "SETTLED") {
+      amount += pool_of(*record);
+      for (const auto& [winners, prize] : record->tiers) {
+        amount -= record->game.kind == lottery::kNumbered ? 0 : winners * prize;
+      }
+    }
+  }
+  for (const auto& [series, due] : left) {
+    const std::int64_t kept = read_account(books, account::series(series)).balance();
+    expect(kept == due, at,
+           "the draws of the series {} have left {} for later jackpots, but {} are kept", series,
+           lottery::money(due), lottery::money(kept));
+  }
+}
+
 void PrizesPaid::at_end(const FinalState& final, const Reference&) {
   store::Database& books = *final.furthest().books;
-  for (const DrawRecord& record : read_draw_records(books)) {
+  const std::vector<DrawRecord> records = read_draw_records(books);
+  check_series(final.at, books, records);
+  for (const DrawRecord& record : records) {
     checked();
     check_draw(final.at, books, record);
     if (record.state == "SETTLED") {

@@ -206,6 +206,24 @@ TEST_F(DrawsTest, AMissingAWrongAndAnInventedPrizeAreNoticed) {
   }
 }
 
+TEST_F(DrawsTest, WhatIsLeftOfAPoolMustStayInItsSeries) {
+  for (const bool goes_elsewhere : {false, true}) {
+    DrawsTest::stage.~Stage();
+    new (&stage) Stage();
+    lottery::OpenDraw open = opening({"special", 0, 0, {{"place", 1, 0, 400'000}}});
+    open.series = "weekly";
+    stage.apply({open});
+    buy("s", 3);
+    publish();
+    settle();
+    if (goes_elsewhere) {
+      stage.books.execute("UPDATE games SET series = 'daily'");
+    }
+    stage.finish();
+    EXPECT_EQ(stage.violates("S13"), goes_elsewhere) << stage.failures();
+  }
+}
+
 TEST_F(DrawsTest, OtherNumbersAndSeedsAreNoticed) {
   stage.apply({opening(kSpecial)});
   buy("s", 3);
