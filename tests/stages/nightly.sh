@@ -105,13 +105,12 @@ money_bugs() {
   local bugs=(M15 M25 M78 M79 M80)
   RC_PARAMS="seed=$SEED max_success=$(size 500 15000)" env -C "$build" ./tests_money --gtest_filter='Money.*'
   SEED=1 tests/money_bugs "$build" "${bugs[@]}"  # chance may let a bug through, so this seed is fixed
-  local id code
-  for id in M78 M79 M80 M81; do  # with any seeds, the first runs of fuzz catch these
-    rm -rf "$build/money_bugs/fuzz" && mkdir "$build/money_bugs/fuzz"
-    code=0
-    env -C "$build/money_bugs/fuzz" "../../bugs/drawproof-$id" fuzz --search aimed --runs 200 --seed-base "$SEED" \
-      --stop-at-first --shrink 0 || code=$?
-    ((code == 1))
+  local id work="$build/money_bugs/fuzz"
+  for id in M78 M79 M80 M81; do  # with any seeds, the default fuzz catches these within 200 runs
+    rm -rf "$work" && mkdir "$work"
+    env -C "$work" "../../bugs/drawproof-$id" fuzz --time 5m --stop-at-first --shrink 0 >"$work/log" || (($? == 1))
+    awk '$1 == "Runs" {runs = $2} $1 == "Verdict" {verdict = $2}
+      END {print id, verdict, "after", runs, "runs"; exit verdict != "FAIL" || runs > 200}' id="$id" "$work/log"
   done
 }
 
