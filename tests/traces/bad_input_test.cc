@@ -167,7 +167,7 @@ TEST(BadInput, AWorkloadOfAnotherScenario) {
 
 TEST(BadInput, Names) {
   expect_refused({"run", "--scenario", "slow"},
-                 "--scenario: there is no scenario \"slow\"; known: ");
+                 "--scenario: there is no scenario \"slow\"; `drawproof run --list` names them");
   expect_refused({"run", "--scenario", ""}, "--scenario: there is no scenario \"\"");
   expect_refused({"run", "--scenario", "two\nlines"}, "there is no scenario \"two\\x0alines\"");
   expect_refused({"run", "--seeds", "1..2", "--stop-on", "S99"},

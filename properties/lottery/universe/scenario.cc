@@ -179,14 +179,12 @@ const std::string& shipped_text(const std::string& name, const std::string& wher
   const auto found = shipped.find(name);
   if (found == shipped.end()) {
     std::vector<std::string> names;
-    std::string known;
     for (const auto& [each, text] : shipped) {
       names.push_back(each);
-      known += (known.empty() ? "" : ", ") + each;
     }
     const std::string meant = faults::did_you_mean(name, names);
     throw faults::InputError(where + ": there is no scenario \"" + name + "\"" +
-                             (meant.empty() ? "; known: " + known : meant));
+                             (meant.empty() ? "; `drawproof run --list` names them" : meant));
   }
   return found->second;
 }
