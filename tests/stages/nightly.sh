@@ -106,7 +106,7 @@ money_bugs() {
   RC_PARAMS="seed=$SEED max_success=$(size 500 15000)" env -C "$build" ./tests_money --gtest_filter='Money.*'
   SEED=1 tests/money_bugs "$build" "${bugs[@]}"  # chance may let a bug through, so this seed is fixed
   local id work="$build/money_bugs/fuzz"
-  for id in M78 M79 M80 M81; do  # with any seeds, the default fuzz catches these within 200 runs
+  for id in M78 M79 M80 M81; do  # the default fuzz, with fresh seeds, must catch each within 200 runs
     rm -rf "$work" && mkdir "$work"
     env -C "$work" "../../bugs/drawproof-$id" fuzz --time 5m --stop-at-first --shrink 0 >"$work/log" || (($? == 1))
     awk '$1 == "Runs" {runs = $2} $1 == "Verdict" {verdict = $2}
