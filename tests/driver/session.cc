@@ -154,30 +154,24 @@ void Session::add_fault(faults::Fault fault) {
 
 void Session::heal() {
   for (const std::size_t index : std::exchange(partitions_, {})) {
-    universe().world().at(simnet::Time(now_ + 1ms),
+    universe().world().at(simnet::Time(now() + 1ms),
                           [this, index] { universe_->nemesis().end_now(index); });
   }
   wait(1ms);
 }
 
 void Session::wait(Duration duration) {
-  now_ += std::max(duration, Duration::zero());
-  universe().run_until(simnet::Time(now_));
+  run_until([] { return false; }, duration, duration);
 }
 
 bool Session::run_until(const std::function<bool()>& is_reached, Duration interval,
                         Duration limit) {
-  for (const Duration end = now_ + limit; !is_reached(); wait(interval)) {
-    if (now_ >= end) {
-      return false;
-    }
-  }
-  return true;
+  return universe().run_until(is_reached, interval, simnet::Time(now() + limit));
 }
 
 bool Session::run_until(const faults::AtCall& site) {
   awaited_ = site;
-  run_until([this] { return !awaited_ || (now_ % 100ms == 0ms && is_idle()); }, 1ms, 15s);
+  run_until([this] { return !awaited_ || (now() % 100ms == 0ms && is_idle()); }, 1ms, 15s);
   return !std::exchange(awaited_, std::nullopt);
 }
 
@@ -193,7 +187,7 @@ void Session::finish() {
     return;
   }
   run_until_idle();  // with the faults that still wait; if it is stuck, L1 says so
-  scenario_.duration_s = std::max(scenario_.duration_s, (now_ / 1s) + 1);
+  scenario_.duration_s = std::max(scenario_.duration_s, (now() / 1s) + 1);
   report_ = universe_->run({});
   fail_for_violations(*report_);
 }

@@ -65,7 +65,10 @@ class Session {
   // Errors: std::logic_error after finish().
   properties::Universe& universe();
   bool is_idle() { return unfinished().empty(); }
-  std::int64_t next_ms() const { return now_.count() + 1; }
+  Duration now() const {
+    return std::chrono::duration_cast<Duration>(universe_->world().now().time_since_epoch());
+  }
+  std::int64_t next_ms() const { return now().count() + 1; }
 
   const Options options_;
   const Lottery::Transcript transcript_;
@@ -73,7 +76,6 @@ class Session {
   Records records_;
   std::optional<cli::CallWatch> calls_;
   std::unique_ptr<properties::Universe> universe_;
-  Duration now_{};
   std::vector<std::size_t> partitions_;  // their indices in the plan, until they are healed
   std::optional<faults::AtCall> awaited_;
   std::string caller_ = "app-1";

@@ -190,10 +190,9 @@ std::string Universe::unfinished() const {
                             [this](const auto& draw) { return awaits(draw.second); }),
       "draws are not settled");
   add(static_cast<std::int64_t>(replicas_behind()), "replicas are behind");
-  const faults::Standing standing = scenario_.swarm_targets().as_minority;
   add(std::ranges::count_if(
           voteless_,
-          [&](const std::string& host) { return !nemesis_.excuses_loss(host, standing); }),
+          [&](const std::string& host) { return !nemesis_.excuses_loss(host, standing_); }),
       "replicas may not vote yet");
   add(state.outbox().told() - audited_, "notifications are not in the auditor's journal");
   add(static_cast<std::int64_t>(oracle_.audience().behind(state)),
@@ -248,10 +247,17 @@ class Universe::Running {
   const probe::TracepointScope monitors_;
 };
 
-void Universe::run_until(simnet::Time until) {
+bool Universe::run_until(const std::function<bool()>& is_reached, simnet::Duration interval,
+                         simnet::Time limit) {
   const Running running(*this);
   is_stepped_ = true;
-  world_.run_until(until);
+  while (!is_reached()) {
+    if (world_.now() >= limit) {
+      return false;
+    }
+    world_.run_until(world_.now() + interval);
+  }
+  return true;
 }
 
 Report Universe::run(const std::function<bool(const Progress&)>& keep_going) {
@@ -380,7 +386,6 @@ void Universe::judge_the_end(bool healed) {
                    unfinished(),
                    scenario_.foreseen,
                    steady_times(nemesis_, scenario_, world_.now())};
-  const faults::Standing standing = scenario_.swarm_targets().as_minority;
   std::vector<std::unique_ptr<FinalDisk>> disks;
   std::string unreadable;
   for (const lottery::LedgerMember& replica : lottery::ledger_members(deployment_.sites)) {
@@ -392,7 +397,7 @@ void Universe::judge_the_end(bool healed) {
       FinalReplica left = disks.back()->state(
           oracle_.reference().most_applied(static_cast<std::int64_t>(replica.id)));
       left.books = scenario_.archive_after_s != 0 ? disks.back()->all_rows() : left.books;
-      left.excused = nemesis_.excuses_loss(replica.host, standing);
+      left.excused = nemesis_.excuses_loss(replica.host, standing_);
       final.replicas.push_back(std::move(left));
     } catch (const store::Error& error) {
       unreadable = error.what();

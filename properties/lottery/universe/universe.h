@@ -117,8 +117,10 @@ class Universe {
 
   // A scripted run can also be made step by step. run() then ends the faults at once, and finishes
   // it. Such a run does not wait for draws whose numbers are not due yet. REQUIRES of what is
-  // added: its time is in the future.
-  void run_until(simnet::Time until);
+  // added: its time is in the future. run_until() asks `is_reached` every `interval`, and returns
+  // false if it is not true by `limit`.
+  bool run_until(const std::function<bool()>& is_reached, simnet::Duration interval,
+                 simnet::Time limit);
   void add_user(User user);
   void add_intent(const std::string& user, lottery::Intent intent);
   void add_step(lottery::StaffStep step);
@@ -195,6 +197,7 @@ class Universe {
   Report report(bool interrupted);
 
   const Scenario scenario_;
+  const faults::Standing standing_ = scenario_.swarm_targets().as_minority;
   Workload workload_;
   lottery::StaffScript script_{workload_.steps};
   std::weak_ptr<lottery::ScriptedStaff> staff_;
