@@ -1,5 +1,6 @@
 #include "system/input/utf8.h"
 
+#include <algorithm>
 #include <utf8proc.h>
 
 #include <array>
@@ -53,6 +54,9 @@ std::string utf8_of(char32_t code_point) {
 }
 
 std::string masked(std::string_view text, bool (*is_masked)(char32_t)) {
+  if (std::ranges::all_of(text, [&](unsigned char c) { return c < 0x80 && !is_masked(c); })) {
+    return std::string(text);  // as for nearly each call that a run decodes
+  }
   std::string result;
   result.reserve(text.size());
   while (!text.empty()) {

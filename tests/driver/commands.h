@@ -24,6 +24,13 @@ struct Number {
 using Count = Number<struct OfTickets>;
 using Amount = Number<struct OfMoney>;
 
+// How long something is down or cut off.
+struct Outage : Duration {};
+// A trouble in spite of which the lottery becomes idle, so it may last for ever.
+struct Habit {
+  Trouble trouble = Trouble::late_news;
+};
+
 // For a new type of parameter, add a specialization.
 template <class Type>
 struct Choices;
@@ -96,10 +103,19 @@ struct Choices<Duration> {
   static Duration at(Lottery& /*lottery*/, int choice) { return kAll.at(choice); }
 };
 
+// On both sides of the times after which the bank and the provider forget a key, and after which
+// the lottery stops repeating a call.
+template <>
+struct Choices<Outage> {
+  static constexpr std::array<Duration, 5> kAll{1s, 7s, 13s, 30s, 45s};
+  static constexpr int kCount = kAll.size();
+  static Outage at(Lottery& /*lottery*/, int choice) { return {kAll.at(choice)}; }
+};
+
 template <>
 struct Choices<Call> {
   using enum Call;
-  static constexpr std::array kAll{charge,  charge, charge, charge, refund, payout,
+  static constexpr std::array kAll{charge,  charge, charge, refund, refund, payout,  payout,
                                    look_up, record, hold,   pay,    spend,  withdraw};
   static constexpr int kCount = kAll.size();
   static Call at(Lottery& /*lottery*/, int choice) { return kAll.at(choice); }
@@ -111,6 +127,17 @@ struct Choices<Trouble> {
   static Trouble at(Lottery& lottery, int choice) {
     const std::vector<Trouble> troubles = lottery.bank().troubles();
     return troubles.at(choice % troubles.size());
+  }
+};
+
+template <>
+struct Choices<Habit> {
+  using enum Trouble;
+  static constexpr std::array kOfProvider{late_news, late_news, failing_refunds, disputes,
+                                          processing};
+  static constexpr int kCount = kOfProvider.size();
+  static Habit at(Lottery& lottery, int choice) {
+    return {lottery.options().provider ? kOfProvider.at(choice) : late_news};
   }
 };
 

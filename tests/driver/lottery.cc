@@ -47,13 +47,23 @@ constexpr auto kCallSites = std::to_array<CallSite>({
     {.caller = Role::edge, .callee = Role::app, .with_bank = "POST /v1/payouts"},
 });
 
-faults::AtCall site_of(const properties::Scenario& scenario, Call call, CallMoment moment) {
+// With Options::on_page, for the provider.
+const char* operation_on_page(Call call, const char* otherwise) {
+  return call == Call::charge    ? "POST /v1/checkout/sessions"
+         : call == Call::look_up ? "GET /v1/checkout/sessions/{id}"
+                                 : otherwise;
+}
+
+faults::AtCall site_of(const Session& session, Call call, CallMoment moment) {
+  const properties::Scenario& scenario = session.scenario();
   const CallSite& site = kCallSites.at(static_cast<std::size_t>(call));
   const bool has_provider = scenario.size.payments;
   return {.callers = scenario.servers(site.caller),
           .callees = scenario.servers(site.callee == Role::bank && has_provider ? Role::payments
                                                                                 : site.callee),
-          .operation = has_provider ? site.with_provider : site.with_bank,
+          .operation = !has_provider               ? site.with_bank
+                       : session.options().on_page ? operation_on_page(call, site.with_provider)
+                                                   : site.with_provider,
           .moment = moment};
 }
 
@@ -65,9 +75,20 @@ void expect_to_become_idle(Session& session) {
 
 void add_call_fault(Session& session, Call call, CallMoment moment, CallEffect effect,
                     Duration duration) {
-  const faults::AtCall site = site_of(session.scenario(), call, moment);
+  const faults::AtCall site = site_of(session, call, moment);
   faults::Fault fault = fault_at(faults::Kind::call_error, site.callers, duration);
   fault.effect = effect;
+  fault.at_call = site;
+  session.add_fault(std::move(fault));
+}
+
+void add_fault_after(Session& session, Call call, faults::Kind kind,
+                     std::vector<std::string> faults::AtCall::* hosts, Duration duration) {
+  const faults::AtCall site = site_of(session, call, CallMoment::answer);
+  faults::Fault fault = fault_at(kind, site.*hosts, duration);
+  if (kind == faults::Kind::partition) {
+    fault.peers = site.callees;
+  }
   fault.at_call = site;
   session.add_fault(std::move(fault));
 }
@@ -162,6 +183,17 @@ void Lottery::heal() {
   session_->heal();
 }
 
+void Lottery::fail_most(Calls calls, Duration duration) {
+  constexpr std::array kPatterns{"read *", "propose *", "GET /v1/*", "POST /v1/*"};
+  constexpr std::int64_t kNineInTen_permille = 900;
+  session_->transcribe("lottery.fail_most", calls, duration);
+  faults::Fault fault =
+      fault_at(faults::Kind::call_error, session_->scenario().servers(Role::app), duration);
+  fault.calls = {kPatterns.at(static_cast<std::size_t>(calls))};
+  fault.value = kNineInTen_permille;
+  session_->add_fault(std::move(fault));
+}
+
 void Lottery::drop_next_request(Call call) {
   session_->transcribe("lottery.drop_next_request", call);
   add_call_fault(*session_, call, CallMoment::request, CallEffect::lose, 1s);
@@ -182,6 +214,21 @@ void Lottery::delay_next_response(Call call, Duration delay) {
   add_call_fault(*session_, call, CallMoment::answer, CallEffect::hold, delay);
 }
 
+void Lottery::crash_caller_after(Call call, Duration down) {
+  session_->transcribe("lottery.crash_caller_after", call, down);
+  add_fault_after(*session_, call, faults::Kind::crash, &faults::AtCall::callers, down);
+}
+
+void Lottery::crash_callee_after(Call call, Duration down) {
+  session_->transcribe("lottery.crash_callee_after", call, down);
+  add_fault_after(*session_, call, faults::Kind::crash, &faults::AtCall::callees, down);
+}
+
+void Lottery::cut_off_callee_after(Call call, Duration duration) {
+  session_->transcribe("lottery.cut_off_callee_after", call, duration);
+  add_fault_after(*session_, call, faults::Kind::partition, &faults::AtCall::callers, duration);
+}
+
 std::size_t Lottery::waiting_faults() const { return session_->waiting_faults(); }
 
 void Lottery::wait(Duration duration) {
@@ -191,12 +238,12 @@ void Lottery::wait(Duration duration) {
 
 bool Lottery::run_until_request(Call call) {
   session_->transcribe("lottery.run_until_request", call);
-  return session_->run_until(site_of(session_->scenario(), call, CallMoment::request));
+  return session_->run_until(site_of(*session_, call, CallMoment::request));
 }
 
 bool Lottery::run_until_response(Call call) {
   session_->transcribe("lottery.run_until_response", call);
-  return session_->run_until(site_of(session_->scenario(), call, CallMoment::answer));
+  return session_->run_until(site_of(*session_, call, CallMoment::answer));
 }
 
 void Lottery::run_until_idle() {

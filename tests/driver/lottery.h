@@ -37,7 +37,7 @@ using Duration = std::chrono::milliseconds;
 enum class Game : std::uint8_t {
   special,   // the first eight tickets that are drawn win
   numbered,  // all buyers want the same number, of which there are `tickets` copies
-  pick,      // two numbers out of four
+  pick,      // ten numbers out of twelve, so most tickets win
 };
 BOOST_DESCRIBE_ENUM(Game, special, numbered, pick)
 
@@ -46,6 +46,7 @@ struct Options {
   std::int64_t price = 499;
   std::int64_t balance = 0;  // what staff give each new buyer
   bool provider = false;     // payments go through the payment provider, and not the built-in bank
+  bool on_page = false;      // buyers pay on the provider's page, and do not send a card's token
   Game game = Game::special;
   std::int64_t draws = 1;
   // From the start to the close of the first draw, and on to that of the next.
@@ -58,7 +59,7 @@ struct Options {
   std::int64_t seed = 1;       // decides latencies, keys and the winning numbers
 };
 BOOST_DESCRIBE_STRUCT(Options, (),
-                      (tickets, price, balance, provider, game, draws, sale_s, replicas,
+                      (tickets, price, balance, provider, on_page, game, draws, sale_s, replicas,
                        bank_keys_kept_s, archive, small_batches, seed))
 
 enum class Call : std::uint8_t {
@@ -77,6 +78,10 @@ enum class Call : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Call, charge, refund, payout, look_up, record, hold, pay, spend, withdraw)
 
+// Of the app servers.
+enum class Calls : std::uint8_t { ledger_reads, ledger_writes, bank_reads, bank_writes };
+BOOST_DESCRIBE_ENUM(Calls, ledger_reads, ledger_writes, bank_reads, bank_writes)
+
 // A buyer whose payment is declined tries again with a good card, twice at most.
 enum class Pay : std::uint8_t {
   card,
@@ -84,14 +89,13 @@ enum class Pay : std::uint8_t {
   balance,                // and by card if the balance is too small
   declined_then_balance,  // as `balance`, after a declined card
   impatiently,            // by card, but cancels if the first response has no outcome
-  on_page,                // of the provider, if there is one; the seed decides how long that takes
   slowly,                 // by card, after 3 s
   at_the_last_moment,     // by card, as the reservation expires
   cancel,                 // gives the reserved tickets back
   never,                  // lets the reservation expire
 };
-BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, declined_then_balance, impatiently, on_page,
-                    slowly, at_the_last_moment, cancel, never)
+BOOST_DESCRIBE_ENUM(Pay, card, declined_card, balance, declined_then_balance, impatiently, slowly,
+                    at_the_last_moment, cancel, never)
 
 enum class Twice : std::uint8_t {
   same_key,      // the reservation and the payment are each sent twice
@@ -232,6 +236,8 @@ class Lottery {
   // Cuts the host off from all others, until heal().
   void partition(const Host& host);
   void heal();
+  // Nine in ten such calls lose their responses, so retries fail too.
+  void fail_most(Calls calls, Duration duration);
 
   // These wait for the next such call. After a dropped message, the connection is silent for a
   // second, and is then reset.
@@ -239,7 +245,11 @@ class Lottery {
   void drop_next_response(Call call);
   void delay_next_request(Call call, Duration delay);
   void delay_next_response(Call call, Duration delay);
-  // How many of these still wait.
+  // These strike when the response to the next such call has just been sent.
+  void crash_caller_after(Call call, Duration down = 1s);
+  void crash_callee_after(Call call, Duration down = 1s);
+  void cut_off_callee_after(Call call, Duration duration);  // from all such callers
+  // How many of all these faults still wait.
   std::size_t waiting_faults() const;
 
   void wait(Duration duration);

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::int64_t kSecondPress_ms = 5;
 
-lottery::Try first_try(Pay pay) {
+lottery::Try first_try(const Options& options, Pay pay) {
   const Duration thinks = pay == Pay::slowly               ? 3s
                           : pay == Pay::at_the_last_moment ? kReservation - 100ms
                                                            : 0s;
@@ -18,9 +18,9 @@ lottery::Try first_try(Pay pay) {
           .declined = pay == Pay::declined_card || pay == Pay::declined_then_balance,
           .gives_up_after = pay == Pay::impatiently ? 1 : 0,
           .from_balance = pay == Pay::balance,
-          .checkout = pay == Pay::on_page                       ? lottery::Checkout::page
-                      : pay == Pay::cancel || pay == Pay::never ? lottery::Checkout::any
-                                                                : lottery::Checkout::token};
+          .checkout = pay == Pay::cancel || pay == Pay::never ? lottery::Checkout::any
+                      : options.on_page                       ? lottery::Checkout::page
+                                                              : lottery::Checkout::token};
 }
 
 // Errors: std::out_of_range for a count that a workload cannot have.
@@ -29,11 +29,12 @@ lottery::Intent purchase(const Options& options, std::int64_t tickets, Pay pay) 
     throw std::out_of_range(
         fmt::format("expected 1 to {} tickets, got {}", lottery::kMaxTicketsPerPurchase, tickets));
   }
-  return {.tickets = tickets,
-          .choice = options.game == Game::numbered ? "777770" : "",
-          .tries = {first_try(pay),
-                    first_try(pay == Pay::declined_then_balance ? Pay::balance : Pay::card),
-                    first_try(Pay::card)}};
+  return {
+      .tickets = tickets,
+      .choice = options.game == Game::numbered ? "777770" : "",
+      .tries = {first_try(options, pay),
+                first_try(options, pay == Pay::declined_then_balance ? Pay::balance : Pay::card),
+                first_try(options, Pay::card)}};
 }
 
 // Errors: std::invalid_argument if another step of the driver is meant for it.

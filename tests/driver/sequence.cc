@@ -32,13 +32,15 @@ OptionChoices option(std::vector<std::int64_t> values) {
 
 const std::vector<OptionChoices>& all_option_choices() {
   static const std::vector<OptionChoices> kAll{
-      option<&Options::tickets>({10, 1, 2, 3, 150, 150, 150, 150}),
+      option<&Options::tickets>({10, 1, 2, 3, 1000, 1000, 1000, 1000, 1000, 1000}),
       // The provider refuses to charge less than 50. The last two overflow 32 bits when they are
       // multiplied.
-      option<&Options::price>({499, 499, 499, 100, 51, 50, 49, 1, 0, 12'345, 999'999'999}),
+      option<&Options::price>(
+          {499, 499, 499, 499, 499, 499, 100, 51, 50, 49, 1, 0, 12'345, 999'999'999}),
       option<&Options::balance>({0, 700, 10'000}), option<&Options::provider>({0, 1}),
-      option<&Options::game>({0, 0, 1, 2}), option<&Options::draws>({1, 2, 4, 4, 4}),
-      option<&Options::sale_s>({300, 90, 60, 60, 40, 40, 20}), option<&Options::replicas>({3, 1}),
+      option<&Options::on_page>({0, 0, 1}), option<&Options::game>({0, 1, 2}),
+      option<&Options::draws>({1, 2, 6, 6, 6, 6}),
+      option<&Options::sale_s>({300, 60, 40, 30, 30, 20}), option<&Options::replicas>({3, 1, 1}),
       option<&Options::bank_keys_kept_s>({0, 20}), option<&Options::archive>({0, 0, 1}),
       option<&Options::small_batches>({0, 1}),
       option<&Options::seed>({1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})};

@@ -20,7 +20,8 @@ constexpr std::int64_t kBuyersMax = 12;
 constexpr Duration kOnSale = 2500ms;  // by then the ledger has a leader, and the draws are open
 constexpr std::chrono::seconds kGrace = 5min;
 // Staff may return a payout with an unknown outcome after this time, so it is less than kGrace.
-constexpr std::chrono::seconds kProviderKeysKept = 4min;
+// The lottery assumes that no request is under way for half of it.
+constexpr std::chrono::seconds kProviderKeysKept = 80s;
 
 // The reader of scenarios checks the options.
 properties::Scenario scenario_of(const Options& options) {
@@ -53,6 +54,9 @@ properties::Scenario scenario_of(const Options& options) {
   }
   if (options.game == Game::numbered) {  // so that a ticket can win in two tiers
     json["game"]["tiers"].push_back({{"match", "last"}, {"figure", 1}, {"amount", 50}});
+  }
+  if (options.game == Game::pick) {
+    json["game"] = properties::to_json(properties::load_scenario("lotto").game);
   }
   for (const auto& [name, threshold] : probe::thresholds()) {
     const std::string owner = name.substr(0, name.find('.'));

@@ -8,7 +8,7 @@ namespace {
 
 const std::vector<Command> kCommands{
     // The number is a weight.
-    {28, [](Buyer& buyer, Count tickets, Pay pay) { buyer.buy(tickets, pay); }},
+    {32, [](Buyer& buyer, Count tickets, Pay pay) { buyer.buy(tickets, pay); }},
     {8, [](Buyer& buyer, Count tickets, Twice how) { buyer.submit_twice(tickets, how); }},
     {5, [](Buyer& buyer, Amount amount, Payout how) { buyer.withdraw(amount, how); }},
     {3, [](Buyer& buyer, Payout how) { buyer.withdraw(buyer.balance(), how); }},
@@ -26,18 +26,23 @@ const std::vector<Command> kCommands{
     {2, [](Lottery& it, Amount price) { it.staff().change_price(price); }},
     {1, [](Lottery& it) { it.staff().close_sale(); }},
 
-    {5, [](Lottery& it, Host host, Duration down) { it.crash(host, down); }},
+    {3, [](Lottery& it, Host host, Duration down) { it.crash(host, down); }},
     {3, [](Lottery& it, Host host) { it.cut_power(host); }},
     {2, [](Lottery& it, Host host) { it.partition(host); }},
-    {3, [](Lottery& it) { it.heal(); }},
-    {6, [](Lottery& it, Call call) { it.drop_next_response(call); }},
+    {2, [](Lottery& it) { it.heal(); }},
+    {4, [](Lottery& it, Calls calls, Outage outage) { it.fail_most(calls, outage); }},
+    {4, [](Lottery& it, Call call) { it.drop_next_response(call); }},
     {4, [](Lottery& it, Call call, Duration delay) { it.delay_next_request(call, delay); }},
-    {10, [](Lottery& it, Trouble trouble) { it.bank().misbehave(trouble); }},
+    {2, [](Lottery& it, Call call) { it.crash_caller_after(call); }},
+    {2, [](Lottery& it, Call call, Outage down) { it.crash_callee_after(call, down); }},
+    {4, [](Lottery& it, Call call, Outage outage) { it.cut_off_callee_after(call, outage); }},
+    {7, [](Lottery& it, Trouble trouble) { it.bank().misbehave(trouble); }},
+    {6, [](Lottery& it, Habit habit) { it.bank().misbehave(habit.trouble, 1h); }},
 
     {12, [](Lottery& it, Duration duration) { it.wait(duration); }},
-    {7, [](Lottery& it, Call call) { it.run_until_request(call); }},
-    {6, [](Lottery& it) { it.run_until_idle(); }},
-    {2, [](Lottery& it) { it.run_until_drawn(); }},
+    {5, [](Lottery& it, Call call) { it.run_until_request(call); }},
+    {5, [](Lottery& it) { it.run_until_idle(); }},
+    {3, [](Lottery& it) { it.run_until_drawn(); }},
 };
 
 // All other properties are checked in the background.
