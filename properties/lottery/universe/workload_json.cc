@@ -179,7 +179,7 @@ lottery::StaffStep read_step(Fields fields, const std::set<std::string>& users) 
   if (step.has_user()) {
     step.user = fields.text("user");
     if (!users.contains(step.user)) {
-      fields.fail("user", "the name of a user of the scenario");
+      fields.fail("user", "the name of a user or player of the scenario");
     }
   }
   if (step.has_amount()) {
@@ -298,11 +298,14 @@ Workload workload_from_json(const Json& json, const std::string& where, const Sc
   check_length(fields, "steps", steps, 0, static_cast<std::size_t>(kIntentsPerUserMax));
   fields.finish();
   const std::set<std::string> known = names_of(scenario);
+  std::set<std::string> customers = known;
+  const std::vector<std::string> people = scenario.player_hosts();
+  customers.insert(people.begin(), people.begin() + scenario.players);
   std::set<std::string> named;
   Workload workload;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     workload.steps.push_back(
-        read_step(Fields(steps[i], where + ": steps[" + std::to_string(i) + "]"), known));
+        read_step(Fields(steps[i], where + ": steps[" + std::to_string(i) + "]"), customers));
   }
   std::size_t intents = 0;
   for (std::size_t i = 0; i < list.size(); ++i) {

@@ -145,7 +145,8 @@ env::awaitable<void> Player::wait_for_results() {
   }
 }
 
-// Mostly a part of the balance, so that a second payout would not be refused.
+// Mostly a part of the balance, so that a second payout would not be refused. If the form comes
+// back, they take the payout as failed, and send the form again.
 env::awaitable<void> Player::collect() {
   co_await open("/payouts");
   Fields typed{{"account", "acct_" + options_.user}, {"password", kPassword}};
@@ -153,11 +154,17 @@ env::awaitable<void> Player::collect() {
     typed["amount"] = one_of(2) == 0 ? "0.75" : "\u20ac 0,75";
   }
   std::optional<HeardForm> form = browser_.form("/payouts", std::move(typed));
-  if (form) {
-    probe::hit<"player.asked_for_a_payout">();
-    co_await submit(std::move(form));
-    co_await wait_for_account();
+  if (!form) {
+    co_return;
   }
+  probe::hit<"player.asked_for_a_payout">();
+  co_await submit(form);
+  if (const std::optional<HeardForm> shown_again = browser_.form("/payouts")) {
+    probe::hit<"player.sent_a_returned_form_again">();
+    form->fields["key"] = field(shown_again->fields, "key");
+    co_await submit(std::move(form));
+  }
+  co_await wait_for_account();
 }
 
 env::awaitable<void> Player::open(std::string_view path) {
