@@ -186,7 +186,7 @@ env::awaitable<void> Player::submit(std::optional<HeardForm> form) {
     probe::hit<"player.resent_a_form">();
   }
   co_await read(request, key);
-  if (has_key_in_address && one_of(2) == 0) {
+  if (has_key_in_address && !browser_.form(form->action) && one_of(2) == 0) {
     co_await go_back_and_press(address, std::move(*form));
   }
 }
