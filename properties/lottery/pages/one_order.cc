@@ -1,9 +1,8 @@
 // S56: one order of a user is one order in the ledger, whichever layer has repeated it: the user,
 // the browser, the website, an edge or an app server. So each reservation and payout has a key that
 // its user has announced, or that follows from the key of a form, and a form causes no more than it
-// says. A player wants one payout after each start of the browser, even if the form comes back
-// under a new key. Likewise a correction of a balance has the id and amount that staff have
-// announced. S3 and S31 judge the rest of the way, from the ledger to the bank or provider.
+// says. Likewise a correction of a balance has the id and amount that staff have announced. S3 and
+// S31 judge the rest of the way, from the ledger to the bank or provider.
 //
 // Oracle: the commands of the log; the intents and forms of the users. Blind: audits; how often a
 // limit is set, because the website gives that a new key each time.
@@ -97,15 +96,9 @@ class OneOrder final : public OccasionalProperty {
       corrections_[asked->staff].emplace(asked->customer, asked->id, asked->amount);
     } else if (const auto* ordered = event.as<lottery::PlayerOrdered>()) {
       orders_[ordered->user].push_back({ordered->action, lottery::parse_form(ordered->form)});
-    } else if (const auto* started = event.as<lottery::ClientStarted>()) {
-      ++starts_[started->user];
     }
     for (const Folded& folded : evidence.reference.folded()) {
-      for (std::size_t i = 0; i < folded.entry.commands.size(); ++i) {
-        const lottery::Command& command = folded.entry.commands[i];
-        if (const auto* payout = std::get_if<lottery::Withdraw>(&command)) {
-          judge_payout(at, *payout, folded.replies.at(i));
-        }
+      for (const lottery::Command& command : folded.entry.commands) {
         if (const auto* correction = std::get_if<lottery::CorrectBalance>(&command)) {
           judge_correction(at, *correction);
         }
@@ -129,17 +122,6 @@ class OneOrder final : public OccasionalProperty {
     lottery::Fields fields;
     std::set<std::string> keys = {};  // of its commands
   };
-
-  void judge_payout(simnet::Time at, const lottery::Withdraw& command,
-                    const lottery::Reply& reply) {
-    if (reply.status < 300 && orders_.contains(command.user)) {
-      std::set<std::string>& keys = payouts_[command.user];
-      keys.insert(command.key);
-      expect(keys.size() <= starts_[command.user], at,
-             "{} has sent a payout's form again because it came back, and both are paid",
-             command.user);
-    }
-  }
 
   void judge_correction(simnet::Time at, const lottery::CorrectBalance& command) {
     if (const auto asked = corrections_.find(command.staff); asked != corrections_.end()) {
@@ -188,8 +170,6 @@ class OneOrder final : public OccasionalProperty {
 
   std::map<std::string, std::set<std::string>> announced_;  // the keys of each user of the API
   std::map<std::string, std::vector<Order>> orders_;        // of each player
-  std::map<std::string, std::size_t> starts_;               // of each player's browser
-  std::map<std::string, std::set<std::string>> payouts_;    // the keys of a player's accepted ones
   // Of each member of the staff: the customer, id and amount.
   std::map<std::string, std::set<std::tuple<std::string, std::string, std::int64_t>>> corrections_;
 };

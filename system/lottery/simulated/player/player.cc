@@ -145,8 +145,7 @@ env::awaitable<void> Player::wait_for_results() {
   }
 }
 
-// Mostly a part of the balance, so that a second payout would not be refused. If the form comes
-// back, they take the payout as failed, and send the form again.
+// Mostly a part of the balance, so that a second payout would not be refused.
 env::awaitable<void> Player::collect() {
   co_await open("/payouts");
   Fields typed{{"account", "acct_" + options_.user}, {"password", kPassword}};
@@ -154,17 +153,11 @@ env::awaitable<void> Player::collect() {
     typed["amount"] = one_of(2) == 0 ? "0.75" : "\u20ac 0,75";
   }
   std::optional<HeardForm> form = browser_.form("/payouts", std::move(typed));
-  if (!form) {
-    co_return;
-  }
-  probe::hit<"player.asked_for_a_payout">();
-  co_await submit(form);
-  if (const std::optional<HeardForm> shown_again = browser_.form("/payouts")) {
-    probe::hit<"player.sent_a_returned_form_again">();
-    form->fields["key"] = field(shown_again->fields, "key");
+  if (form) {
+    probe::hit<"player.asked_for_a_payout">();
     co_await submit(std::move(form));
+    co_await wait_for_account();
   }
-  co_await wait_for_account();
 }
 
 env::awaitable<void> Player::open(std::string_view path) {
@@ -186,7 +179,7 @@ env::awaitable<void> Player::submit(std::optional<HeardForm> form) {
     probe::hit<"player.resent_a_form">();
   }
   co_await read(request, key);
-  if (has_key_in_address && !browser_.form(form->action) && one_of(2) == 0) {
+  if (has_key_in_address && one_of(2) == 0) {
     co_await go_back_and_press(address, std::move(*form));
   }
 }
