@@ -24,9 +24,8 @@ struct CaseResult {
   std::string failures;  // empty: it has passed
   std::int64_t charges = 0;
   std::int64_t faults = 0;
-  std::vector<std::string> probes_hit = {};
 };
-BOOST_DESCRIBE_STRUCT(CaseResult, (), (failures, charges, faults, probes_hit))
+BOOST_DESCRIBE_STRUCT(CaseResult, (), (failures, charges, faults))
 
 class Checker {
  public:
@@ -68,8 +67,7 @@ class Checker {
       std::cout.flush();
     }
     CaseResult result{.failures = {},
-                      .faults = static_cast<std::int64_t>(lottery.faults_injected()),
-                      .probes_hit = lottery.probes_hit()};
+                      .faults = static_cast<std::int64_t>(lottery.faults_injected())};
     for (int i = 0; i < failures.size(); ++i) {
       const testing::TestPartResult& failure = failures.GetTestPartResult(i);
       const std::string_view message = failure.message();
@@ -100,20 +98,18 @@ void check_sequences(int cases, const std::vector<Command>& commands,
   std::uint64_t passed = 0;
   std::size_t steps = 0;
   CaseResult totals;
-  Corpus corpus;
   std::optional<Sequence> smallest;
   const auto summary = [&] {
     return fmt::format("{} cases with {} steps, {} charges and {} faults", passed, steps,
                        totals.charges, totals.faults);
   };
   const properties::Searched searched = properties::check(search, [&] {
-    const Sequence sequence = *any_sequence(commands, corpus);
+    const Sequence sequence = *any_sequence(commands);
     const CaseResult result = checker.run_apart(sequence, false);
     if (!result.failures.empty()) {
       smallest = sequence;
     } else if (!smallest) {
       ++passed;
-      corpus.add(sequence, result.probes_hit);
       steps += sequence.steps.size();
       totals.charges += result.charges;
       totals.faults += result.faults;

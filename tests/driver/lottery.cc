@@ -271,16 +271,6 @@ std::size_t Lottery::faults_injected() const {
                             [](faults::Outcome it) { return it > faults::Outcome::no_effect; }));
 }
 
-std::vector<std::string> Lottery::probes_hit() const {
-  std::vector<std::string> names;
-  for (const auto& [name, hits] : session_->report().value().probes) {
-    if (hits > 0) {
-      names.push_back(name);
-    }
-  }
-  return names;
-}
-
 void Lottery::save_trace() { session_->save_trace(); }
 
 }  // namespace driver

@@ -268,8 +268,6 @@ class Lottery {
   void finish();
   // The faults that have taken effect. REQUIRES: after finish().
   std::size_t faults_injected() const;
-  // The probes that the run has hit, such as "saga.hold_ran_out". REQUIRES: after finish().
-  std::vector<std::string> probes_hit() const;
   // Prints where the trace is. REQUIRES: after finish().
   void save_trace();
 

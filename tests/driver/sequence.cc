@@ -1,21 +1,14 @@
 #include "tests/driver/sequence.h"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 #include <ostream>
-#include <string_view>
 
 namespace driver {
 namespace {
 
 constexpr std::size_t kStepsMin = 8;
 constexpr std::size_t kStepsMax = 40;
-
-// The probes of these areas say nothing about money.
-constexpr auto kOtherAreas = std::to_array<std::string_view>(
-    {"caller", "controller", "disk", "edge", "excuse", "fault", "host", "locks", "network",
-     "planner", "raft", "replica", "rpc", "store", "traffic"});
 
 struct OptionChoices {
   std::vector<std::int64_t> values;  // the first is the default
@@ -78,22 +71,6 @@ Sequence draw_sequence(const std::vector<Command>& commands) {
   return sequence;
 }
 
-// Most of it stays, so that it is likely to reach the same situation and go on from there.
-Sequence mutated(Sequence sequence, const std::vector<Command>& commands) {
-  constexpr std::size_t kNewSteps = 8;
-  std::vector<Sequence::Step>& steps = sequence.steps;
-  const int option = below(sequence.option_choices.size());
-  sequence.option_choices[option] = below(all_option_choices()[option].values.size());
-  while (steps.size() + kNewSteps > kStepsMax) {
-    steps.erase(steps.begin() + below(steps.size()));
-  }
-  for (Sequence::Step& step : draw_steps(commands, kNewSteps)) {
-    const int later = below(steps.size() + 1);
-    steps.insert(steps.begin() + std::max(later, below(steps.size() + 1)), std::move(step));
-  }
-  return sequence;
-}
-
 // First without a half of the steps, a quarter, and so on. Then with one choice reset to the
 // simplest.
 std::vector<Sequence> smaller_than(const Sequence& sequence) {
@@ -148,45 +125,8 @@ std::ostream& operator<<(std::ostream& out, const Sequence& sequence) {
   return out << sequence.steps.size() << " steps";
 }
 
-void Corpus::add(const Sequence& sequence, const std::vector<std::string>& probes_hit) {
-  if (const auto parent = by_probe_.find(sequence.parent_probe); parent != by_probe_.end()) {
-    ++parent->second.uses;
-  }
-  for (const std::string& probe : probes_hit) {
-    if (std::ranges::count(kOtherAreas, probe.substr(0, probe.find('.'))) == 0) {
-      Entry& entry = by_probe_[probe];
-      entry.latest = sequence;
-      entry.uses += probe == sequence.parent_probe ? 0 : 1;
-    }
-  }
-}
-
-std::optional<Sequence> Corpus::draw() const {
-  constexpr std::size_t kWeightOfOneUse = 1'000'000;
-  const auto weight_of = [](const Entry& entry) {
-    return static_cast<int>(1 + (kWeightOfOneUse / (entry.uses * entry.uses)));
-  };
-  int total = 0;
-  for (const auto& [probe, entry] : by_probe_) {
-    total += weight_of(entry);
-  }
-  int rest = total == 0 ? 0 : below(total);
-  for (const auto& [probe, entry] : by_probe_) {
-    rest -= weight_of(entry);
-    if (rest < 0) {
-      Sequence sequence = entry.latest;
-      sequence.parent_probe = probe;
-      return sequence;
-    }
-  }
-  return std::nullopt;
-}
-
-rc::Gen<Sequence> any_sequence(const std::vector<Command>& commands, const Corpus& corpus) {
-  const auto draw = [&commands, &corpus] {
-    std::optional<Sequence> original = below(2) == 0 ? std::nullopt : corpus.draw();
-    return original ? mutated(*std::move(original), commands) : draw_sequence(commands);
-  };
+rc::Gen<Sequence> any_sequence(const std::vector<Command>& commands) {
+  const auto draw = [&commands] { return draw_sequence(commands); };
   return rc::gen::shrink(rc::gen::noShrink(rc::gen::exec(draw)), &shrinks_of);
 }
 

@@ -5,7 +5,6 @@
 
 #include "faults/input.h"
 #include "tests/driver/commands.h"
-#include "tests/driver/sequence.h"
 #include "tests/support/folder.h"
 #include "traces/lottery/lottery_system.h"
 
@@ -63,6 +62,49 @@ TEST_F(Driver, KnowsEachCallOfBothPaths) {
     lottery.run_until_idle();
     EXPECT_EQ(lottery.waiting_faults(), 0) << "provider: " << provider;
   }
+}
+
+TEST_F(Driver, KnowsTheCallsOfTheProvidersPage) {
+  Lottery lottery({.provider = true, .on_page = true});
+  lottery.bank().misbehave(Trouble::late_news, 300s);
+  lottery.drop_next_response(Call::charge);
+  lottery.drop_next_response(Call::look_up);
+  lottery.add_buyer().buy(1);
+  lottery.run_until_idle();
+  EXPECT_EQ(lottery.waiting_faults(), 0);
+}
+
+// The bank has charged, and the ledger does not know of it while the fault lasts.
+TEST_F(Driver, KeepsTheOutcomeOfAChargeFromTheLedger) {
+  const std::vector<std::function<void(Lottery&)>> faults{
+      [](Lottery& it) { it.cut_off_callee_after(Call::charge, 10s); },
+      [](Lottery& it) { it.crash_caller_after(Call::charge, 10s); },
+      [](Lottery& it) { it.fail_most(Calls::bank_writes, 10s); }};
+  for (const auto& add_fault : faults) {
+    Lottery lottery;
+    Buyer& ada = lottery.add_buyer();
+    lottery.bank().misbehave(Trouble::late_news, 300s);
+    add_fault(lottery);
+    ada.buy(1);
+    ASSERT_TRUE(lottery.run_until_response(Call::charge));
+    lottery.wait(100ms);
+    EXPECT_EQ(lottery.bank().charges_of(ada).size(), 1);
+    EXPECT_EQ(ada.tickets(), 0);
+    lottery.run_until_idle();
+    EXPECT_EQ(ada.tickets(), 1);
+  }
+}
+
+TEST_F(Driver, CrashesTheCalleeOfACall) {
+  Lottery lottery;
+  Buyer& ada = lottery.add_buyer();
+  lottery.crash_callee_after(Call::charge, 5s);
+  ada.buy(1);
+  ada.buy(1);
+  lottery.wait(4s);
+  EXPECT_EQ(lottery.bank().charges_of(ada).size(), 1);
+  lottery.run_until_idle();
+  EXPECT_EQ(ada.tickets(), 2);
 }
 
 TEST_F(Driver, CountsAFaultWhoseCallHasNotCome) {
@@ -134,25 +176,6 @@ TEST_F(Driver, RefusesOptionsAndStepsThatCannotBe) {
   EXPECT_NONFATAL_FAILURE(lottery.bank().misbehave(Trouble::disputes), "needs .provider = true");
   lottery.finish();
   EXPECT_THROW(lottery.wait(1s), std::logic_error);
-}
-
-TEST_F(Driver, MutatesMostlyWhatHasReachedARareSituationOfTheMoneyPaths) {
-  const auto of_length = [](std::size_t steps) {
-    return Sequence{.option_choices = {}, .steps = std::vector<Sequence::Step>(steps)};
-  };
-  Corpus corpus;
-  corpus.add(of_length(1), {"saga.usual", "saga.rare"});
-  corpus.add(of_length(2), {"raft.rare"});
-  for (int i = 0; i < 20; ++i) {
-    corpus.add(of_length(3), {"saga.usual"});
-  }
-  std::map<std::size_t, int> drawn;
-  const auto length = rc::gen::exec([&] { return corpus.draw().value().steps.size(); });
-  for (std::uint64_t seed = 0; seed < 100; ++seed) {
-    ++drawn[length(rc::Random(seed)).value()];
-  }
-  EXPECT_GT(drawn[1], 90);
-  EXPECT_EQ(drawn[2], 0);
 }
 
 TEST_F(Driver, ShrinksAFailedExpectationToTheStepsThatItNeeds) {
