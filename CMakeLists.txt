@@ -175,8 +175,9 @@ drawproof_add_library(cli STATIC)  # traces/cli/cli.cmake has the rest
 drawproof_library(bank_command system/bank/command INTO cli DEPS bank real input CLI11::CLI11)
 drawproof_library(images     simnet/containers/images INTO cli DEPS text crypto ${ARCHIVE_LIBRARY} ${ZSTD_LIBRARY} ZLIB::ZLIB)
 drawproof_library(tls        simnet/containers/tls INTO cli DEPS text OpenSSL::SSL)
+drawproof_library(suggest    properties/rows/suggest INTO cli DEPS guest_rows)
 drawproof_library(compose    traces/compose INTO cli ROOMS checks init project
-  DEPS images tls trial guests linearizability OpenSSL::Crypto ${YAML_LIBRARY})
+  DEPS suggest images tls trial guests linearizability OpenSSL::Crypto ${YAML_LIBRARY})
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT DRAWPROOF_SANITIZE)  # guests do not run under it
     include(traces/trial/examples/examples.cmake)

@@ -1,7 +1,9 @@
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "properties/rows/clients.h"
+#include "properties/rows/redis_patterns.h"
 #include "properties/rows/sqlite.h"
 #include "simnet/calls/protocols/resp.h"
 #include "system/text/text.h"
@@ -24,7 +26,8 @@ class RedisReader {
     }
   }
 
-  Table read() {
+  // `patterns`: of KEYS.
+  Table read(const std::set<std::string>& patterns) {
     Table table{.name = kRedisTable, .columns = {{"db"}, {"key"}, {"field"}, {"value"}}};
     TableFiller filler(table);
     const std::string spaces = ask({"INFO", "keyspace"}).at(0).value_or("");
@@ -37,14 +40,19 @@ class RedisReader {
         send({"SELECT", number});
         receive();
       }
-      Row keys = ask({"KEYS", "*"});
-      std::ranges::sort(keys);
+      std::set<Value> found;
+      for (const std::string& pattern : patterns) {
+        std::ranges::move(ask({"KEYS", pattern}), std::inserter(found, found.end()));
+      }
+      Row keys(found.begin(), found.end());
       keys.resize(std::min(keys.size(), kRowsLimit + 1));
       add_keys(number, keys, filler);
     }
     if (table.is_incomplete) {
-      throw Unreadable(fmt::format("it has more than {} values, or more than {} MiB", kRowsLimit,
-                                   kResultLimit_bytes >> 20U));
+      throw Unreadable(fmt::format(
+          "the keys of the query have more than {} values or {} MiB; choose fewer with a condition "
+          "such as `key LIKE 'stock:%'`",
+          kRowsLimit, kResultLimit_bytes >> 20U));
     }
     return table;
   }
@@ -168,14 +176,35 @@ class RedisReader {
   Wire wire_;
 };
 
+// Each query runs on a copy of the keys that it can see.
+class RedisSession final : public Database {
+ public:
+  RedisSession(Wire wire, const std::optional<Login>& login) : reader_(std::move(wire)) {
+    reader_.begin(login);
+  }
+
+  Engine engine() const override { return Engine::sqlite; }
+
+  // With the affinity NUMERIC, `value < 0` compares numbers.
+  Table query(const std::string& sql) override {
+    const std::set<std::string> patterns = redis_patterns_of(sql);
+    std::unique_ptr<Database>& copy = copies_[patterns];
+    if (!copy) {
+      copy = sqlite_of(reader_.read(patterns),
+                       "db INT, key TEXT, field TEXT, value NUMERIC, PRIMARY KEY (db, key, field)");
+    }
+    return copy->query(sql);
+  }
+
+ private:
+  RedisReader reader_;
+  std::map<std::set<std::string>, std::unique_ptr<Database>> copies_;
+};
+
 }  // namespace
 
-// With the affinity NUMERIC, `value < 0` compares numbers.
 std::unique_ptr<Database> open_redis(Wire wire, const std::optional<Login>& login) {
-  RedisReader reader(std::move(wire));
-  reader.begin(login);
-  return sqlite_of(reader.read(),
-                   "db INT, key TEXT, field TEXT, value NUMERIC, PRIMARY KEY (db, key, field)");
+  return std::make_unique<RedisSession>(std::move(wire), login);
 }
 
 }  // namespace rows

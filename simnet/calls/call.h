@@ -76,6 +76,7 @@ struct Answer {
   // say.
   std::optional<std::uint64_t> changed_rows = {};
   Credentials new_cookies = {};
+  std::string location = {};  // of a response of HTTP
 
   bool operator==(const Answer&) const = default;
 };

@@ -184,7 +184,7 @@ const Module kModules[] = {
      {"simnet/guests", "system/text", "system/input", "system/crypto"},
      {"openssl", "archive.h", "archive_entry.h"}},
     {"properties/rows",
-     {"simnet", "simnet/calls", "faults", "system/text", "system/sqlite"},
+     {"simnet", "simnet/calls", "faults", "system/text", "system/sqlite", kInvariant},
      {"openssl", "sqlite3.h"}},
     {"properties/engine",
      {"system/input", "system/text", kInvariant, "simnet", "simnet/guests", "simnet/calls", "faults",

@@ -1,5 +1,5 @@
-// `drawproof init`: says what a Compose project lacks for a test, and writes the file with the
-// rest.
+// `drawproof init`: says what a Compose project lacks for a test, writes the file with the
+// rest, and suggests checks.
 #include <unistd.h>
 #include <CLI/CLI.hpp>
 
@@ -10,8 +10,9 @@
 #include "properties/engine/trace/writer.h"
 #include "system/text/text.h"
 #include "traces/cli/command.h"
+#include "traces/compose/compose.h"
 #include "traces/compose/init/own_file.h"
-#include "traces/compose/init/schema_files.h"
+#include "traces/compose/init/suggested_checks.h"
 #include "traces/compose/project/loader.h"
 #include "traces/terminal/words.h"
 
@@ -20,6 +21,9 @@ namespace {
 
 using compose::Project;
 using compose::Service;
+
+constexpr const char* kChecksLater =
+    "none yet. Run `drawproof init` again when the project starts and its buyers buy";
 
 void say_row(const char* label, const std::string& text) {
   traces::say("{:10}{}\n", label, input::harmless(text));
@@ -117,12 +121,36 @@ void say_buyers(const compose::Proposal& proposal, const std::vector<compose::Sc
   }
 }
 
-void say_tables(const compose::Proposal& proposal) {
-  say_row("Tables", proposal.tables.empty()
-                        ? "none for stock or money was recognised. The first run lists those that "
-                          "the buyers change"
-                        : fmt::format("it proposes to compare {} with serial runs",
-                                      fmt::join(proposal.tables, ", ")));
+// Returns whether the project has checks now.
+bool add_checks(const compose::Words& files, const std::string& own_file) {
+  compose::SuggestedChecks found;
+  try {
+    found = compose::checks_for({.file = files.front(),
+                                 .called_as = "drawproof",
+                                 .environment = from_environment,
+                                 .more_files = compose::Words(files.begin() + 1, files.end())});
+  } catch (const faults::InputError& error) {
+    say_row("To fix", error.what());
+    say_row("Checks", kChecksLater);
+    return false;
+  }
+  if (!found.checks.empty()) {
+    compose::append_checks(found.checks, own_file);
+  }
+  say_row("Checks", !found.checks.empty() ? "added to " + own_file + ". Read and edit them:"
+                    : found.known > 0     ? "the project has all that the runs suggest"
+                                          : "none, because the buyers have changed no stock, money "
+                                            "or orders in a database that can be read");
+  for (const suggest::Check& check : found.checks) {
+    say_row("", "  " + check.name);
+  }
+  for (const std::string& name : found.broken) {
+    say_row("Broken", fmt::format("\"{}\" fails without faults, with one request at a time", name));
+  }
+  for (const std::string& gap : found.gaps) {
+    say_row("Unchecked", gap);
+  }
+  return found.known + found.checks.size() > 0;
 }
 
 struct InitOptions {
@@ -130,7 +158,8 @@ struct InitOptions {
   std::string script;
 };
 
-void write_own_file(const Project& project, const std::string& own_file,
+// Returns whether the project has buyers that may buy something.
+bool write_own_file(const Project& project, const std::string& own_file,
                     const InitOptions& options) {
   const std::filesystem::path folder = std::filesystem::path(own_file).parent_path();
   const compose::FrontDoor front_door = compose::front_door_of(project);
@@ -142,7 +171,6 @@ void write_own_file(const Project& project, const std::string& own_file,
       .client_name = "buyer",
       .script = script,
       .program = script ? find_program(script->command.front()) : "",
-      .tables = compose::likely_tables(folder),
       .date = std::max<std::chrono::seconds>(std::chrono::ceil<std::chrono::minutes>(now),
                                              simnet::kUsualDate)};
   traces::save_text(own_file_text(project, proposal), own_file, options.force, "init");
@@ -150,7 +178,7 @@ void write_own_file(const Project& project, const std::string& own_file,
   if (compose::needs_clients(project)) {
     say_buyers(proposal, scripts);
   }
-  say_tables(proposal);
+  return script || !compose::needs_clients(project);
 }
 
 int run_init(const Choice& choice, const InitOptions& options) {
@@ -170,17 +198,22 @@ int run_init(const Choice& choice, const InitOptions& options) {
   if (project.services.empty()) {
     throw faults::InputError(project.file + ": expected services");
   }
+  bool can_run = project.missing_images.empty() && project.problems.empty();
   if (is_kept) {
     say_row("Kept", own_file + "; --force replaces it");
   } else {
-    write_own_file(project, own_file, options);
+    can_run = write_own_file(project, own_file, options) && can_run;
     files.push_back(own_file);
   }
+  if (!can_run) {
+    say_row("Checks", kChecksLater);
+  }
+  const bool has_checks = can_run && add_checks(files, own_file);
   std::string command = "drawproof test";
   for (const std::string& file : files) {
     command += " -f " + commands::quoted(file);
   }
-  say_row("Next", command + " --seed 1 --no-faults");
+  say_row("Next", command + (has_checks ? "" : " --seed 1 --no-faults"));
   return kHolds;
 }
 
@@ -191,7 +224,8 @@ void add_init(CLI::App& program, Choice& choice, Action& action) {
   CLI::App& init = *program.add_subcommand(
       "init",
       "List what a Compose project lacks for `test`, such as images. Write compose.drawproof.yaml\n"
-      "beside it, with a bank, buyers that run a script of yours, and tables to compare");
+      "beside it, with a bank and buyers that run a script of yours. Run the project without\n"
+      "faults, and add the checks that those runs suggest");
   choice.require_file(init);
   init.add_flag("--force", options->force, "Replace that file if it exists");
   init.add_option("--script", options->script,

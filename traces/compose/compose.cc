@@ -10,6 +10,7 @@
 #include "system/text/text.h"
 #include "traces/compose/baseline.h"
 #include "traces/compose/files.h"
+#include "traces/compose/init/suggested_checks.h"
 #include "traces/compose/own_output.h"
 #include "traces/compose/places.h"
 #include "traces/compose/project/date.h"
@@ -321,6 +322,20 @@ std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call) {
     known.evidence.blind_spots.insert({.kind = traces::BlindSpot::Kind::no_check});
   }
   return system;
+}
+
+SuggestedChecks checks_for(const Call& call) {
+  const Project project = project_of(call);
+  const auto unchecked = std::make_shared<Project>(project);
+  unchecked->checks.clear();
+  unchecked->tables.clear();
+  const MakeSetup make_setup = std::bind_front(setup_of, unchecked);
+  const Baseline baseline = run_baseline(*unchecked, make_setup);
+  if (baseline.set_up_failure) {
+    throw faults::InputError(baseline.set_up_failure->what);
+  }
+  return suggest_by_serial_runs(
+      project, with_times_of(baseline, make_setup(baseline.boots, baseline.plan, {})));
 }
 
 std::shared_ptr<ComposeSystem> system_for_trace(const Call& call) {

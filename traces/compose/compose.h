@@ -10,6 +10,8 @@ namespace compose {
 // The member of a scenario in which traces and campaigns note their Compose file.
 inline constexpr const char* kScenarioMember = "compose";
 
+struct SuggestedChecks;
+
 struct Call {
   std::string file;
   std::string called_as;  // the program, for command lines
@@ -24,6 +26,9 @@ struct Call {
 
 // For new runs. It makes one without faults first, which tells when faults should strike.
 std::shared_ptr<ComposeSystem> system_for_seeds(const Call& call);
+// For `init`. It starts the project, and runs it without faults and without its own checks.
+SuggestedChecks checks_for(const Call& call);
+
 // For the runs of traces.
 std::shared_ptr<ComposeSystem> system_for_trace(const Call& call);
 // For the command lines in a summary of the campaign with this scenario. It cannot run, and it

@@ -126,7 +126,8 @@ std::string why_nothing_changed(const Workload& workload, const Responses& seen)
     }
   }
   const auto reads_bank = [](const RowQuery& it) {
-    return it.sql.find("bank_") != std::string::npos;
+    return provided_tables_of(it).contains(rows::kChargesTable) ||
+           provided_tables_of(it).contains(rows::kRefundsTable);
   };
   const bool checks_charges =
       workload.has_charges && (!workload.project.tables.empty() ||

@@ -4,9 +4,9 @@
 // (protocol/restore_events.h). A payout is taken from the balance of the user whom it names, before
 // the restore is confirmed, and one that the books have is not taken again. A charge goes back to
 // the card, by a refund or a dispute, or else to a balance. Each such charge is on record by then.
-// No checkout stays open. Another lottery's payments are left alone. A ledger that is empty beside
-// such payments does not begin. Blind: a refund of the lost lottery that is still on its way; whose
-// payout a clerk says it was.
+// Until then no payout is accepted. No checkout stays open. Another lottery's payments are left
+// alone. A ledger that is empty beside such payments does not begin. Blind: a refund of the lost
+// lottery that is still on its way; whose payout a clerk says it was.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "properties/lottery/evidence/property.h"
+#include "properties/lottery/sales/new_payout.h"
 #include "system/lottery/protocol/player_events.h"
 #include "system/lottery/protocol/restore_events.h"
 
@@ -22,6 +23,7 @@ namespace properties {
 class LossesSettled final : public OccasionalProperty {
  public:
   void on_event(simnet::Time at, const env::EventRef& event, const Evidence& evidence) override {
+    judge_payouts(at, event, evidence.reference);
     if (evidence.reference.lost().empty()) {
       return;
     }
@@ -70,6 +72,25 @@ class LossesSettled final : public OccasionalProperty {
   }
 
  private:
+  void judge_payouts(simnet::Time at, const env::EventRef& event, const Reference& reference) {
+    for (const Folded& folded : reference.folded()) {
+      for (std::size_t i = 0; i < folded.replies.size(); ++i) {
+        const lottery::Command& command = folded.entry.commands[i];
+        if (std::holds_alternative<lottery::MarkRestored>(command)) {
+          is_unconfirmed_ = is_unconfirmed_ || folded.replies[i].status == 200;
+        } else if (std::holds_alternative<lottery::ConfirmRestore>(command)) {
+          is_unconfirmed_ = is_unconfirmed_ && folded.replies[i].status != 200;
+        } else if (const auto* wish = std::get_if<lottery::Withdraw>(&command);
+                   wish != nullptr && is_unconfirmed_) {
+          const std::vector<lottery::CommandReply> told = replies_told(folded, event);
+          expect(i >= told.size() || new_payout_at(folded, i, told[i]) == nullptr, at,
+                 "{} gets a payout from a balance that a restore may have made too high",
+                 wish->user);
+        }
+      }
+    }
+  }
+
   void note(const lottery::Command& command, int status, const Reference& reference) {
     constexpr int kUnmatched = 404;
     if (std::holds_alternative<lottery::MarkRestored>(command)) {
@@ -143,6 +164,7 @@ class LossesSettled final : public OccasionalProperty {
            "the restore is confirmed, and {} lost checkouts can still be paid", ended.open_pages);
   }
 
+  bool is_unconfirmed_ = false;               // a restore
   bool has_older_payments_ = false;           // than the first entry of the log
   std::ptrdiff_t of_neighbours_ = 0;          // payments
   std::map<std::string, std::string> users_;  // by lost payout

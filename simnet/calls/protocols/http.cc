@@ -54,6 +54,7 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   int status = 0;
   std::string reason;
   std::string idempotency_key;
+  std::string location;
   Credentials credentials;  // that a request sends, or a response sets
   std::string body;         // of a request, enough for a GraphQL document
 
@@ -79,6 +80,8 @@ class HttpParser final : public beast::http::basic_parser<kIsRequest> {
   void on_field_impl(beast::http::field, Text name, Text value, Error&) override {
     if (beast::iequals(name, "idempotency-key")) {
       idempotency_key = kept_value(std::string(value));
+    } else if (beast::iequals(name, "location")) {
+      location = kept_value(std::string(value));
     } else if (beast::iequals(name, "authorization")) {
       credentials[""] = simnet::hash_bytes(std::string(value));
     } else if (beast::iequals(name, "cookie")) {
@@ -141,7 +144,8 @@ class HttpDecoder final : public Decoder {
       listener_.on_answer({.has_failed = response_->status >= kFirstError,
                            .status = std::to_string(response_->status) + reason,
                            .body = std::move(response_->body),
-                           .new_cookies = std::move(response_->credentials)},
+                           .new_cookies = std::move(response_->credentials),
+                           .location = std::move(response_->location)},
                           response_->first_byte);
     }
     response_.reset();

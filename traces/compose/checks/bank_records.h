@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "faults/input.h"
-#include "properties/rows/database.h"
+#include "properties/rows/provided_tables.h"
 #include "simnet/address.h"
 
 namespace compose {
@@ -38,12 +38,9 @@ class BankRecords {
 
   // For each currency, what was charged and not refunded.
   rows::Table balances() const;
-  // The query, with bank_charges and bank_refunds defined before it if it names them.
-  std::string with_bank_tables(const std::string& sql, rows::Engine engine) const;
+  rows::ProvidedTable table_of(bool of_refunds) const;  // or else of charges
 
  private:
-  std::string definition_of(bool of_refunds, rows::Engine engine) const;
-
   std::vector<Movement> movements_;
   std::uint64_t changes_ = 0;
   std::map<simnet::HostId, std::int64_t> undelivered_;  // events, by bank
@@ -52,8 +49,6 @@ class BankRecords {
 // "45.00" for 4500.
 std::string amount_words(std::int64_t amount);
 
-inline constexpr const char* kBankCharges = "bank_charges";
-inline constexpr const char* kBankRefunds = "bank_refunds";
 inline constexpr const char* kBankBalances =
     "bank_balances";  // the name of BankRecords::balances()
 

@@ -7,6 +7,7 @@
 #include "system/text/text.h"
 #include "traces/compose/checks/double_payments.h"
 #include "traces/compose/checks/late_jobs.h"
+#include "traces/compose/checks/sampling.h"
 #include "traces/compose/checks/serial_runs.h"
 #include "traces/trial/bank.h"
 #include "traces/trial/engine/reference_runs.h"
@@ -34,9 +35,11 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
       records_(records),
       facilities_(std::move(facilities)),
       calls_(facilities_.watch.live().calls()),
-      reader_(run, project, records, facilities_),
+      reader_(run, project, records, requests_, facilities_),
       judge_(run, project, records, reader_, facilities_),
-      rest_(world_, project, records, calls_, std::bind_front(&RowJudge::may_matter, &judge_)),
+      rest_(
+          world_, project, records, calls_,
+          [this](const rows::Commit& commit) { return is_sampled() || judge_.may_matter(commit); }),
       linger_(linger_in(facilities_.recipe)) {
   if (keeps_commits) {
     kept_commits_.emplace();
@@ -52,7 +55,7 @@ Checks::Checks(trial::Run& run, const Project& project, const BankRecords& recor
 void Checks::after_start_up() {
   // A response that ends with its connection has a status too. Checks of rows read it, and so does
   // the first run (`kept_commits_`), which looks for a successful write.
-  if (project_.has_row_checks() || kept_commits_) {
+  if (waits_for_rest() || kept_commits_) {
     facilities_.watch.live().complete_answers_at_close();
   }
   if (is_asked(kAskSchedule)) {
@@ -74,9 +77,11 @@ bool Checks::is_asked(const char* question) const {
   return facilities_.inquiry != nullptr && facilities_.inquiry->question.contains(question);
 }
 
+bool Checks::is_sampled() const { return is_asked(kAskSuggestions) || is_asked(kAskResults); }
+
 void Checks::begin() {
   deliveries_.emplace(world_, calls_, facilities_.nemesis);
-  if (project_.has_row_checks() || is_asked(kAskHistory) || kept_commits_) {
+  if (waits_for_rest() || is_asked(kAskHistory) || kept_commits_) {
     commits_.emplace(world_, calls_, reader_.banks());
   }
   if (kept_commits_) {
@@ -87,8 +92,9 @@ void Checks::begin() {
   }
   if (is_asked(kAskHistory)) {
     recorder_.emplace(world_, calls_,
-                      history_reader_.emplace(run_, project_, records_, facilities_));
-  } else if (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty()) {
+                      history_reader_.emplace(run_, project_, records_, requests_, facilities_));
+  } else if (gate_ && facilities_.inquiry->question.at(kAskSchedule).empty() &&
+             !is_asked(kAskResults)) {
     recorder_.emplace(world_, calls_, reader_);
   }
 }
@@ -130,7 +136,7 @@ void Checks::between_events(bool have_clients_begun) {
       judge_.note_database_file();
       sqlite_commits_us_.push_back(traces::microseconds(world_.now()));
     }
-    if (recorder_ && (!gate_ || recorder_->history().start.empty())) {
+    if (recorder_ && (!gate_ || is_sampled() || recorder_->history().start.empty())) {
       recorder_->on_commit(commit);
     }
   }
@@ -162,7 +168,7 @@ void Checks::judge_rows(simnet::Time quiet_since, std::function<void()> then) {
     then = [this, times, then = std::move(then)] { late_effects_.emplace(world_, times, then); };
     end = std::max(world_.now(), end - linger_ - project_.grace);
   }
-  if (!project_.has_row_checks()) {
+  if (!waits_for_rest()) {
     then();
     return;
   }
@@ -246,8 +252,8 @@ std::set<std::string> Checks::empty_tables_of_checks(const std::set<std::string>
   std::set<std::string> of_all;
   for (RowQuery check : project_.checks) {
     std::set<std::string> names = tables_of(check);
-    if (check.sql.find(kBankCharges) != std::string::npos) {
-      names.insert(kBankCharges);
+    if (provided_tables_of(check).contains(rows::kChargesTable)) {
+      names.insert(rows::kChargesTable);
     }
     std::erase_if(names, [&](const std::string& name) {
       if (written.contains(name)) {
@@ -304,7 +310,9 @@ void Checks::answer_serially() {
     return;
   }
   faults::Json& answer = facilities_.inquiry->answer = faults::Json::object();
-  if (const std::optional<rows::Tables> tables = judge_.compared_tables()) {
+  if (is_sampled()) {
+    answer = answer_of_sample();
+  } else if (const std::optional<rows::Tables> tables = judge_.compared_tables()) {
     answer[kAnswerIsFaithful] = gate_->is_faithful();
     answer[kAnswerWordings] = gate_->wordings();
     answer[kAnswerOvertaken] = gate_->overtaken_by_jobs();
@@ -314,6 +322,23 @@ void Checks::answer_serially() {
     answer[kAnswerStart] = to_json(recorder_ ? recorder_->history().start : rows::Tables());
   }
   then_ = [this] { run_.finish(); };
+}
+
+faults::Json Checks::answer_of_sample() {
+  if (is_asked(kAskResults)) {
+    return results_of(suggestions_from(facilities_.inquiry->question.at(kAskResults)), reader_);
+  }
+  if (!recorder_ || !gate_) {  // the clients have never begun
+    return {};
+  }
+  recorder_->finish();
+  return to_json(suggestions_of({.run = run_,
+                                 .calls = calls_,
+                                 .clients = clients_,
+                                 .gate = *gate_,
+                                 .records = records_,
+                                 .reader = reader_},
+                                recorder_->history()));
 }
 
 void Checks::read_first_rows(orders::DatabaseReport& report) {
@@ -382,7 +407,7 @@ void Checks::judge_payments() {
 
 void Checks::end() {
   // `grace` may end before the system has settled.
-  if (project_.has_row_checks() && phase_ != Phase::judged &&
+  if (waits_for_rest() && phase_ != Phase::judged &&
       (phase_ != Phase::running || (run_.violations().empty() && world_.aborts().empty()))) {
     look(true);
   }

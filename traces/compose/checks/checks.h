@@ -4,8 +4,8 @@
 // The rows are judged when the system has come to rest (rest.h). A failure is only a finding if it
 // lasts until `grace` is nearly over, because a job or a retry may yet repair it.
 //
-// A run that has an Inquiry answers that instead: one of serial_runs.h, or one of the two below.
-// One that is asked for its history is also judged, as without that question.
+// A run that has an Inquiry answers that instead: one of serial_runs.h or sampling.h, or one of the
+// two below. One that is asked for its history is also judged, as without that question.
 #pragma once
 
 #include <functional>
@@ -71,6 +71,8 @@ class Checks {
 
   bool is_asked(const char* question) const;
   bool is_judged() const { return facilities_.inquiry == nullptr || is_asked(kAskHistory); }
+  bool is_sampled() const;
+  bool waits_for_rest() const { return project_.has_row_checks() || is_sampled(); }
   void after_start_up();
   void begin();
   void tick();
@@ -79,6 +81,7 @@ class Checks {
   std::set<std::string> empty_tables_of_checks(const std::set<std::string>& written);
   bool look(bool is_last);
   void answer_serially();
+  faults::Json answer_of_sample();
   void read_first_rows(orders::DatabaseReport& report);
   void fill_in(orders::DatabaseReport& report);
   void report(const RowJudge::Judgement& judgement);
@@ -90,15 +93,15 @@ class Checks {
   const BankRecords& records_;
   const trial::Facilities facilities_;
   const std::vector<calls::Call>& calls_;
+  std::set<simnet::HostId> clients_;
+  std::optional<Deliveries> deliveries_;  // from when the clients begin
+  ClientRequests requests_{world_, calls_, deliveries_, clients_};
   Reader reader_;
   RowJudge judge_;
   Rest rest_;
-  std::set<simnet::HostId> clients_;
   bool has_started_up_ = false;
   std::optional<SerialGate> gate_;
   // From when the clients begin.
-  std::optional<Deliveries> deliveries_;
-  ClientRequests requests_{world_, calls_, deliveries_, clients_};
   std::optional<rows::Commits> commits_;
   std::optional<std::vector<rows::Commit>> kept_commits_;
   RowsOfFiles first_rows_;  // with those

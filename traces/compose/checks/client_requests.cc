@@ -12,7 +12,7 @@ namespace compose {
 ClientRequests::ClientRequests(simnet::World& world, const std::vector<calls::Call>& calls,
                                const std::optional<Deliveries>& deliveries,
                                const std::set<simnet::HostId>& clients)
-    : world_(world), calls_(calls), deliveries_(deliveries) {
+    : world_(world), calls_(calls), deliveries_(deliveries), clients_(clients) {
   world.network().before_packets(
       [this, &clients](const simnet::Link& link, const simnet::Packet& packet) {
         if (link.from == link.to) {
@@ -107,6 +107,47 @@ const calls::Call* ClientRequests::unanswered(simnet::HostId client, Since since
     }
   }
   return first;
+}
+
+rows::ProvidedTable ClientRequests::table() const {
+  using enum rows::ProvidedTable::Type;
+  rows::ProvidedTable table{.columns = {{.name = "client"},
+                                        {.name = "operation"},
+                                        {.name = "method"},
+                                        {.name = "path"},
+                                        {.name = "body"},
+                                        {.name = "idempotency_key"},
+                                        {.name = "status", .type = number},
+                                        {.name = "location"},
+                                        {.name = "response"},
+                                        {.name = "sent_ms", .type = number},
+                                        {.name = "ended_ms", .type = number}}};
+  if (!deliveries_) {
+    return table;
+  }
+  const auto unix_ms = [this](std::int64_t at_us) -> rows::Value {
+    const auto time = world_.date() + std::chrono::microseconds(at_us);
+    return at_us == calls::kNever ? rows::Value()
+                                  : std::to_string(time / std::chrono::milliseconds(1));
+  };
+  for (const auto& [index, delivery] : deliveries_->all()) {
+    const calls::Call& call = calls_[index];
+    if (!clients_.contains(call.caller) || delivery.original != calls::kNone) {
+      continue;
+    }
+    const calls::Answer answer = call.answer.value_or(calls::Answer());
+    const auto if_heard = [is_heard = delivery.is_heard](const std::string& value) {
+      return is_heard ? rows::Value(value) : rows::Value();
+    };
+    const calls::Request& request = call.request;
+    table.rows.push_back({world_.host(call.caller).name(), request.operation,
+                          request.text.substr(0, request.text.find(' ')), target_of(call),
+                          request.body, request.idempotency_key,
+                          if_heard(std::to_string(status_of(call))), if_heard(answer.location),
+                          if_heard(answer.body), unix_ms(call.request_transfer.sent_us),
+                          unix_ms(delivery.ended_us)});
+  }
+  return table;
 }
 
 }  // namespace compose

@@ -1,5 +1,6 @@
 // What has become of the requests of the clients, as far as a verdict depends on it: whether a
-// client has ended because a request failed, and whether a server has left one without a response.
+// client has ended because a request failed, whether a server has left one without a response, and
+// what a check may ask.
 #pragma once
 
 #include <map>
@@ -7,6 +8,7 @@
 #include <set>
 #include <vector>
 
+#include "properties/rows/provided_tables.h"
 #include "traces/compose/checks/deliveries.h"
 
 namespace compose {
@@ -44,6 +46,9 @@ class ClientRequests {
   const calls::Call* unanswered(simnet::HostId client, Since since) const;
   // Whether its latest request is open at its own end only, as after a power loss of the server.
   bool waits_for_nobody(simnet::HostId client) const;
+  // Each HTTP request, without the copies that faults have made. A response counts only if it has
+  // reached the client.
+  rows::ProvidedTable table() const;
 
  private:
   bool has_failed_at(std::size_t call) const;
@@ -52,6 +57,7 @@ class ClientRequests {
   simnet::World& world_;
   const std::vector<calls::Call>& calls_;
   const std::optional<Deliveries>& deliveries_;
+  const std::set<simnet::HostId>& clients_;
   // The latest attempt of each client, unless something was sent to that client afterwards.
   std::map<simnet::HostId, std::int64_t> connected_us_;
 };

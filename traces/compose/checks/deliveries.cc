@@ -75,6 +75,12 @@ void Deliveries::update() {
   });
 }
 
+std::string target_of(const calls::Call& call) {
+  const std::string& text = call.request.text;
+  const std::size_t begin = text.find(' ') + 1;
+  return text.substr(begin, text.find(' ', begin) - begin);
+}
+
 int status_of(const calls::Call& call) {
   int status = 0;
   if (call.answer) {

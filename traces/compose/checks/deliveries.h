@@ -40,6 +40,9 @@ class Deliveries {
   std::vector<std::size_t> open_;
 };
 
+// The path of an HTTP call, with its query.
+std::string target_of(const calls::Call& call);
+
 // The status of an HTTP call. 0: it has no answer.
 int status_of(const calls::Call& call);
 // Whether an answer with this status leaves open what the request has done, or says "later".

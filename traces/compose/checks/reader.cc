@@ -17,6 +17,7 @@ namespace compose {
 namespace {
 
 using ReplyStatus = QueryReply::Status;
+using ProvidedTables = std::function<rows::ProvidedTable(const std::string& name)>;
 
 // Opened when it is first needed.
 class Session {
@@ -26,13 +27,13 @@ class Session {
 
   const rows::Store& store() const { return store_; }
 
-  QueryReply reply_to(const RowQuery& query, const BankRecords& records) {
+  QueryReply reply_to(const RowQuery& query, const ProvidedTables& provided) {
     QueryReply reply{.status = ReplyStatus::answered, .store = store_.name(*world_)};
     try {
       reply.table =
           query.sql.empty()
               ? read_table(query.name)
-              : database().query(records.with_bank_tables(query.sql, database().engine()));
+              : database().query(with_provided_tables(query.sql, database().engine(), provided));
     } catch (const rows::QueryError& error) {
       reply.status = error.is_missing_table ? ReplyStatus::lacks_table : ReplyStatus::refused;
       reply.error = error.what();
@@ -84,7 +85,7 @@ class Session {
 // The first error is the one of the most likely database. One that nobody writes to may be a
 // replica, so it is asked last, and only its answer counts.
 QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& query,
-                       const BankRecords& records) {
+                       const ProvidedTables& provided) {
   QueryReply first{.status = ReplyStatus::no_database,
                    .error = fmt::format(
                        "no program has used {}. It must be PostgreSQL, MariaDB, MySQL or Redis on "
@@ -96,7 +97,7 @@ QueryReply first_reply(const std::vector<Session*>& sessions, const RowQuery& qu
     if (is_answered && (!is_written || tables_of(query).empty())) {
       break;
     }
-    QueryReply reply = session->reply_to(query, records);
+    QueryReply reply = session->reply_to(query, provided);
     if (is_answered) {
       if (reply.status == ReplyStatus::answered && reply.store != first.store) {
         first.other_store = reply.store;
@@ -146,15 +147,21 @@ std::set<std::string> tables_of(const RowQuery& query) {
   std::set<std::string> names =
       calls::analyse(query.sql, is_of_mysql ? calls::Dialect::mysql : calls::Dialect::postgres)
           .request.reads;
-  names.erase(kBankCharges);
-  names.erase(kBankRefunds);
+  for (const std::string& provided : provided_tables_of(query)) {
+    names.erase(provided);
+  }
   return names;
+}
+
+std::set<std::string> provided_tables_of(const RowQuery& query) {
+  const bool is_of_mysql = query.sql.find('`') != std::string::npos;
+  return rows::provided_tables_in(query.sql,
+                                  is_of_mysql ? rows::Engine::mysql : rows::Engine::postgres);
 }
 
 bool is_constant(const RowQuery& query) {
   const calls::Request request{.operation = {}, .text = query.sql};
-  return tables_of(query).empty() && query.sql.find(kBankCharges) == std::string::npos &&
-         query.sql.find(kBankRefunds) == std::string::npos &&
+  return tables_of(query).empty() && provided_tables_of(query).empty() &&
          std::ranges::count(sql_effects(request, calls::Dialect::postgres),
                             calls::SqlEffect::Kind::anything, &calls::SqlEffect::kind) == 0;
 }
@@ -168,11 +175,12 @@ bool may_read_any_table(const RowQuery& query) {
 }
 
 Reader::Reader(trial::Run& run, const Project& project, const BankRecords& records,
-               const trial::Facilities& facilities)
+               const ClientRequests& requests, const trial::Facilities& facilities)
     : world_(run.world()),
       redactor_(run.redactor()),
       project_(project),
       records_(records),
+      requests_(requests),
       facilities_(facilities) {
   for (const Service& service : project.services) {
     for (const std::string& machine : service.is_bank ? service.machines : Words()) {
@@ -207,6 +215,11 @@ faults::Json Reader::in_copy(const std::vector<rows::Store>& stores,
     host_error_ = error.what();
     throw;
   }
+}
+
+rows::ProvidedTable Reader::provided_table(const std::string& name) const {
+  return name == rows::kRequestsTable ? requests_.table()
+                                      : records_.table_of(name == rows::kRefundsTable);
 }
 
 bool Reader::may_answer(const rows::Store& store, const RowQuery& query) const {
@@ -270,7 +283,7 @@ std::vector<QueryReply> Reader::ask_together(const std::vector<RowQuery>& querie
             own.push_back(&session);
           }
         }
-        QueryReply it = first_reply(own, query, records_);
+        QueryReply it = first_reply(own, query, std::bind_front(&Reader::provided_table, this));
         redact(redactor_, it.table);
         return faults::Json::array(
             {it.status, it.store, it.error, to_json(rows::Tables{it.table}), it.other_store});

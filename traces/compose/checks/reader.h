@@ -14,6 +14,7 @@
 
 #include "properties/rows/stores.h"
 #include "traces/compose/checks/bank_records.h"
+#include "traces/compose/checks/client_requests.h"
 #include "traces/compose/project/project.h"
 #include "traces/trial/engine/program_scene.h"
 
@@ -40,7 +41,7 @@ class Reader {
  public:
   // Ownership: all outlive it.
   Reader(trial::Run& run, const Project& project, const BankRecords& records,
-         const trial::Facilities& facilities);
+         const ClientRequests& requests, const trial::Facilities& facilities);
 
   // Each goes to the first database that has its tables, in the order of rows::find_stores().
   std::vector<QueryReply> ask(const std::vector<RowQuery>& queries);
@@ -62,6 +63,7 @@ class Reader {
  private:
   faults::Json in_copy(const std::vector<rows::Store>& stores,
                        const std::function<faults::Json()>& work);
+  rows::ProvidedTable provided_table(const std::string& name) const;
   bool may_answer(const rows::Store& store, const RowQuery& query) const;
   // Errors: rows::TooSlow.
   std::vector<QueryReply> ask_together(const std::vector<RowQuery>& queries);
@@ -70,6 +72,7 @@ class Reader {
   const traces::Redactor& redactor_;
   const Project& project_;
   const BankRecords& records_;
+  const ClientRequests& requests_;
   const trial::Facilities& facilities_;
   std::map<std::string, std::string> too_slow_;  // the errors, by the names of the queries
   std::set<simnet::HostId> banks_;
@@ -77,8 +80,9 @@ class Reader {
   std::map<std::pair<simnet::HostId, std::string>, rows::Tables> catalogs_;  // with the database
 };
 
-// The tables that a query names, without those of the bank.
+// The tables that a query names, without those that the simulator provides.
 std::set<std::string> tables_of(const RowQuery& query);
+std::set<std::string> provided_tables_of(const RowQuery& query);
 // Whether its result is the same in every run, as that of `SELECT 1 WHERE false`.
 bool is_constant(const RowQuery& query);
 // For instance through a function.

@@ -1,6 +1,7 @@
 #include "traces/compose/checks/row_judge.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "properties/rows/catalog.h"
@@ -20,6 +21,11 @@ constexpr std::size_t kRowsOfSubject = 3;
 std::string limits_of_reading() {
   return fmt::format("more than {} rows or {} MiB", rows::kRowsLimit,
                      rows::kResultLimit_bytes >> 20U);
+}
+
+std::string origin_of_suggestion(const RowQuery& check) {
+  return fmt::format(". `init` has suggested this check; edit it in {}, line {}",
+                     std::filesystem::path(check.file).filename().string(), check.line);
 }
 
 }  // namespace
@@ -81,9 +87,10 @@ void RowJudge::judge_check(const RowQuery& check, const QueryReply& reply,
   const std::size_t count = result.rows.size();
   judgement.findings.push_back(
       {.property = cleaned(check.name),
-       .what = fmt::format("the query returns {}{} row{}: {}{}",
+       .what = fmt::format("the query returns {}{} row{}: {}{}{}",
                            result.is_incomplete ? "more than " : "", count, count == 1 ? "" : "s",
-                           fmt::join(words, "; "), count > shown.size() ? "; ..." : ""),
+                           fmt::join(words, "; "), count > shown.size() ? "; ..." : "",
+                           check.is_suggested ? cleaned(origin_of_suggestion(check)) : ""),
        .signature = "the query returns rows",
        .subject = to_json(subject)});
 }
@@ -120,8 +127,7 @@ RowJudge::Judgement RowJudge::after(const std::vector<rows::Commit>& commits) {
   for (const RowQuery& check : project_.checks) {
     const auto is_concerned = [&](const rows::Commit& it) { return may_concern(check, it); };
     if (check.is_always && !failed_.contains(check.name) &&
-        ((has_bank_moved &&
-          records_.with_bank_tables(check.sql, rows::Engine::sqlite) != check.sql) ||
+        ((has_bank_moved && !provided_tables_of(check).empty()) ||
          std::ranges::any_of(commits, is_concerned))) {
       due.push_back(check);
     }

@@ -243,6 +243,7 @@ void SerialGate::begin(const Waiting& next) {
     return;
   }
   running.call = passed_[next.place] = next.call;
+  began_us_[next.call] = now_us();
   if (next.place != kNone && schedule_[next.place].ended_us > now_us()) {
     hold_answer(call.connection, schedule_[next.place].ended_us);
   }

@@ -34,6 +34,8 @@ class SerialGate {
   // False if a request has not ended or has missed its turn, or if the clients have sent other
   // requests than those of the schedule. The run is then not the one that was asked for.
   bool is_faithful() const;
+  // By call: when each request was let through.
+  const std::map<std::size_t, std::int64_t>& beginnings() const { return began_us_; }
   // Of the answers to the clients' requests that it has let through. A bank reads no words.
   Wordings wordings() const;
   // The places of those whose answer is neither a refusal nor a failure.
@@ -82,6 +84,7 @@ class SerialGate {
   RequestNamer namer_;
   std::vector<bool> has_come_;                 // by place
   std::map<std::size_t, std::size_t> passed_;  // the calls that were let through, by place
+  std::map<std::size_t, std::int64_t> began_us_;
   std::list<Waiting> waiting_;
   std::optional<Running> running_;
   std::set<std::string> unknown_operations_;  // of clients' requests that the schedule lacks

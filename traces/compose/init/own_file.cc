@@ -15,16 +15,11 @@ constexpr const char* kHead =
     R"(# drawproof lays this over {file}. `docker compose` does not read it.
 x-drawproof:
   date: {date}  # at which each run begins
-  # The final rows of these tables must be those of a run with one request at a time.
-  {tables}
-  # Each of these queries must return no rows.
-  # checks:
-  #   nothing is oversold: SELECT id FROM products WHERE stock < 0
 )";
 
 constexpr const char* kRetries =
     R"(  # The clients need not retry. If a fault fails a request, the simulator repeats it or lets the
-  # client give up, and the tables and checks decide.
+  # client give up, and the checks decide.
   retries: requests
 )";
 
@@ -112,9 +107,6 @@ bool needs_clients(const Project& project) {
 std::string own_file_text(const Project& project, const Proposal& proposal) {
   std::string text = fmt::format(
       kHead, fmt::arg("date", date_text(proposal.date)),
-      fmt::arg("tables", proposal.tables.empty()
-                             ? "# tables: [products, orders]"
-                             : fmt::format("tables: [{}]", fmt::join(proposal.tables, ", "))),
       fmt::arg("file", input::harmless(std::filesystem::path(project.file).filename().string())));
   std::string services;
   if (std::ranges::none_of(project.services, &Service::is_bank)) {

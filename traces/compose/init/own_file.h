@@ -12,7 +12,6 @@ struct Proposal {
   std::optional<Script> script;
   // Where this machine has the program of the script. Empty: it lacks it.
   std::filesystem::path program = {};
-  std::set<std::string> tables = {};
   std::chrono::seconds date{};
 };
 

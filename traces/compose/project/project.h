@@ -108,7 +108,10 @@ struct RowQuery {
   std::string sql = {};       // empty: all of the table `name`
   std::string database = {};  // a service, a machine or a rows::Store::name(); may be empty
   bool is_always = false;
+  bool is_suggested = false;  // by `init`
 };
+
+inline constexpr std::size_t kMostRowChecks = 100;  // and as many tables
 
 struct MissingImage {
   Words services;

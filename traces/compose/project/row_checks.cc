@@ -9,8 +9,6 @@
 namespace compose {
 namespace {
 
-constexpr std::size_t kMostRowChecks = 100;
-
 bool begins_as_query(const std::string& sql) {
   const std::optional<calls::Token> first = calls::Tokens(sql, calls::Dialect::postgres).next();
   const std::string word = first ? calls::upper_case(first->text) : "";
@@ -45,12 +43,13 @@ RowQuery read_check(const Value& given) {
     check.sql = one_query_in(given);
     return check;
   }
-  given.allow({"query", "always", "database"});
+  given.allow({"query", "always", "database", "suggested"});
   if (!given["query"]) {
     given.fail("expected a query, which returns no rows if all is well");
   }
   check.sql = one_query_in(given["query"]);
   check.is_always = given["always"].is_true();
+  check.is_suggested = given["suggested"].is_true();
   check.database = given["database"].text_or("");
   return check;
 }

@@ -1,0 +1,222 @@
+// A row in one table implies a row or a state in another, and no row stays in a state that the run
+// has only passed through.
+#include <algorithm>
+
+#include "properties/rows/suggest/names.h"
+#include "properties/rows/suggest/shapes.h"
+#include "properties/rows/suggest/sql_text.h"
+#include "system/text/text.h"
+
+namespace suggest {
+namespace {
+
+// Whether the later step comes without a further request of a client. A webhook may need one, if
+// the clients pay at the bank themselves.
+bool follows_by_itself(const Facts& facts, std::size_t earlier, std::size_t later) {
+  const std::size_t request = facts.steps[later].request;
+  return request == kBackground ? std::ranges::none_of(facts.sample.requests, &Request::is_to_bank)
+                                : request == facts.steps[earlier].request;
+}
+
+class Relation {
+ public:
+  Relation(const Facts& facts, const TableFacts& child, const Reference& reference)
+      : facts_(facts),
+        child_(child),
+        parent_(*reference.parent),
+        reference_(reference),
+        finished_(child.finished()) {}
+
+  // As: a payment implies that its order is paid. Rows that came with their parent, such as the
+  // items of an order, stay whatever becomes of it.
+  std::optional<Check> child_implies_state() const {
+    Selection implied{.by = parent_.main_state()};
+    for (const Life& life : child_.lives) {
+      if (!implied.by || !life.is_new() || !finished_.has(life.last())) {
+        continue;
+      }
+      const Life* const parent = life_of_parent(life.last());
+      const std::size_t inserted = life.versions.front().step;
+      const std::size_t from = facts_.end_of_work(life.versions.back().step);
+      if (parent == nullptr || (parent->is_new() && parent->versions.front().step == inserted) ||
+          !changes_state(*parent, *implied.by) || parent->as_of(from).empty()) {
+        return std::nullopt;
+      }
+      implied.states.insert(implied.by->state_of(parent->as_of(from)));
+      for (const Life::Version& it : parent->versions) {
+        if (it.step > from && !it.after.empty()) {
+          implied.states.insert(implied.by->state_of(it.after));
+        }
+      }
+    }
+    if (implied.states.empty() || implied.has_provisional_state() ||
+        state_sql(parent_, implied).empty()) {
+      return std::nullopt;
+    }
+    Conditions conditions = conditions_of(child_, finished_, "c");
+    conditions.push_back(fmt::format("NOT EXISTS (SELECT 1 FROM {} p WHERE {} AND {})",
+                                     table_sql(parent_), join_sql(),
+                                     state_sql(parent_, implied, "p")));
+    return Check{
+        .name = fmt::format("all {} belong to {}", rows_in_words(child_, finished_),
+                            rows_in_words(parent_, implied)),
+        .reason = "Each has been added when its parent came into that state.",
+        .query = fmt::format("SELECT {} FROM {} c\nWHERE {}", key_sql(child_, {reference_.column}),
+                             table_sql(child_), fmt::join(conditions, " AND ")),
+        .database = facts_.database_of(child_)};
+  }
+
+  // As: each paid order has one ticket.
+  std::optional<Check> state_implies_child() const {
+    Selection implying = parent_.finished();
+    if (!implying.by && (!parent_.has_new_rows() || !implies_child(implying))) {
+      return std::nullopt;
+    }
+    std::erase_if(implying.states, [&](const Value& state) {
+      return !implies_child({.by = implying.by, .states = {state}});
+    });
+    if (implying.by && implying.states.empty()) {
+      return std::nullopt;
+    }
+    const bool is_one = std::ranges::all_of(parent_.end->rows, [&](const Row& row) {
+      return !implying.has(row) || children_of(row) == 1;
+    });
+    Conditions own = conditions_of(child_, finished_, "c");
+    own.insert(own.begin(), join_sql());
+    Conditions conditions = conditions_of(parent_, implying, "p");
+    conditions.push_back(fmt::format("(SELECT count(*) FROM {} c{}) {}", table_sql(child_),
+                                     where_sql(own), is_one ? "<> 1" : "= 0"));
+    return Check{.name = fmt::format("all {} have {} of {}", rows_in_words(parent_, implying),
+                                     is_one ? "one row" : "rows", rows_in_words(child_, finished_)),
+                 .reason = "Each has got that without a further request.",
+                 .query = fmt::format("SELECT {} FROM {} p\nWHERE {}",
+                                      key_sql(parent_, {reference_.parent_column}),
+                                      table_sql(parent_), fmt::join(conditions, " AND ")),
+                 .database = facts_.database_of(child_)};
+  }
+
+ private:
+  static bool changes_state(const Life& life, const StateColumn& by) {
+    return std::ranges::any_of(life.versions, [&](const Life::Version& it) {
+      return !it.before.empty() && !it.after.empty() &&
+             by.state_of(it.before) != by.state_of(it.after);
+    });
+  }
+
+  bool refers(const Row& child, const Row& parent) const {
+    return !child.empty() && !parent.empty() &&
+           child[reference_.column] == parent[reference_.parent_column];
+  }
+
+  const Life* life_of_parent(const Row& child) const {
+    const auto found = std::ranges::find_if(
+        parent_.lives, [&](const Life& it) { return refers(child, it.last()); });
+    return found == parent_.lives.end() ? nullptr : &*found;
+  }
+
+  std::ptrdiff_t children_of(const Row& parent) const {
+    return std::ranges::count_if(
+        child_.end->rows, [&](const Row& it) { return finished_.has(it) && refers(it, parent); });
+  }
+
+  // Some parent must have come into the state during the run.
+  bool implies_child(const Selection& selection) const {
+    std::size_t entered = 0;
+    for (const Life& parent : parent_.lives) {
+      const auto entry = std::ranges::find_if(parent.versions, [&](const Life::Version& it) {
+        return !selection.has(it.before) && selection.has(it.after);
+      });
+      if (entry == parent.versions.end() || !selection.has(parent.last())) {
+        continue;
+      }
+      ++entered;
+      const auto comes_in_time = [&](const Life& child) {
+        const std::size_t step = child.versions.back().step;
+        return !refers(child.last(), parent.last()) || step <= entry->step ||
+               follows_by_itself(facts_, entry->step, step);
+      };
+      if (!std::ranges::all_of(child_.lives, comes_in_time)) {
+        return false;
+      }
+    }
+    return entered > 0 && std::ranges::all_of(parent_.end->rows, [&](const Row& row) {
+             return !selection.has(row) || children_of(row) > 0;
+           });
+  }
+
+  std::string join_sql() const {
+    return column_sql(child_, reference_.column, "c") + " = " +
+           column_sql(parent_, reference_.parent_column, "p");
+  }
+
+  const Facts& facts_;
+  const TableFacts& child_;
+  const TableFacts& parent_;
+  const Reference& reference_;
+  const Selection finished_;
+};
+
+// The states that each row has left by itself.
+Selection passing_states_of(const Facts& facts, const TableFacts& table, const StateColumn& by) {
+  Selection passing{.by = by};
+  std::set<Value> lasting;
+  for (const rows::Table* const rows : {table.start, table.end}) {
+    for (const Row& row : rows->rows) {
+      lasting.insert(by.state_of(row));
+    }
+  }
+  for (const Life& life : table.lives) {
+    std::size_t entered = life.versions.front().step;
+    for (const Life::Version& it : life.versions) {
+      if (!it.before.empty() &&
+          (it.after.empty() || by.state_of(it.before) != by.state_of(it.after))) {
+        (follows_by_itself(facts, entered, it.step) ? passing.states : lasting)
+            .insert(by.state_of(it.before));
+        entered = it.step;
+      }
+    }
+  }
+  std::erase_if(passing.states, [&](const Value& it) { return lasting.contains(it); });
+  return passing;
+}
+
+}  // namespace
+
+void add_relations(const Facts& facts, Suggestions& to) {
+  for (const TableFacts& child : facts.tables) {
+    for (const Reference& reference : child.references) {
+      if (means(child.name(), Meaning::temporary)) {
+        continue;
+      }
+      const Relation relation(facts, child, reference);
+      for (const std::optional<Check>& check :
+           {relation.child_implies_state(), relation.state_implies_child()}) {
+        if (check) {
+          to.checks.push_back(*check);
+        }
+      }
+    }
+  }
+}
+
+// Only the main state counts, and only if no other column can say that the row has failed.
+void add_passing_states(const Facts& facts, Suggestions& to) {
+  for (const TableFacts& table : facts.tables) {
+    const auto changes = std::ranges::find_if(
+        table.state_columns, [&](const StateColumn& it) { return table.is_updated(it.column); });
+    if (changes == table.state_columns.end() || changes != table.state_columns.begin()) {
+      continue;
+    }
+    const Selection passing = passing_states_of(facts, table, *changes);
+    if (!passing.states.empty()) {
+      to.checks.push_back(
+          {.name = fmt::format("no {} are left", rows_in_words(table, passing)),
+           .reason = "Each row has left that state without a further request.",
+           .query = fmt::format("SELECT {} FROM {}{}", key_sql(table, {changes->column}),
+                                table_sql(table), where_sql(conditions_of(table, passing))),
+           .database = facts.database_of(table)});
+    }
+  }
+}
+
+}  // namespace suggest

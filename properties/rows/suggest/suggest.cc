@@ -1,0 +1,21 @@
+#include "properties/rows/suggest/suggest.h"
+
+#include "properties/rows/suggest/shapes.h"
+
+namespace suggest {
+
+Suggestions suggest_checks(const Sample& sample) {
+  const Facts facts(sample);
+  Suggestions all;
+  add_never_negative(facts, all);
+  add_uniqueness(facts, add_limits(facts, all), all);
+  add_totals(facts, all);
+  add_relations(facts, all);
+  add_passing_states(facts, all);
+  add_confirmations(facts, all);
+  std::set<std::string> names;
+  std::erase_if(all.checks, [&](const Check& it) { return !names.insert(it.name).second; });
+  return all;
+}
+
+}  // namespace suggest

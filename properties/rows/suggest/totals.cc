@@ -1,0 +1,363 @@
+// Totals agree: the stock with the orders, the charges with the paid orders, and the sum of all
+// wallets with itself.
+//
+// Each total of stock or money is an anchor. The search is for other totals that have changed with
+// it, so that a weighted sum of them is the same at the start and at the end of the run.
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <tuple>
+
+#include "properties/rows/suggest/names.h"
+#include "properties/rows/suggest/shapes.h"
+#include "properties/rows/suggest/sql_text.h"
+#include "system/text/text.h"
+
+namespace suggest {
+namespace {
+
+constexpr std::int64_t kCentsPerUnit = 100;
+
+struct Total {
+  Fixed change() const { return std::accumulate(changes.begin(), changes.end(), Fixed{0}); }
+
+  const TableFacts* table = nullptr;       // null: the bank
+  std::optional<std::size_t> column = {};  // nothing: it counts rows
+  std::size_t states = 0;                  // that it selects
+  bool is_anchor = false;
+  bool has_fractions = false;
+  std::string words = {};
+  std::string alias = {};
+  std::string sql = {};
+  Fixed start = 0;
+  std::vector<Fixed> changes = {};  // by step
+};
+
+Total total_of(const Facts& facts, const TableFacts& table, std::optional<std::size_t> column,
+               const Selection& selection) {
+  Total total{.table = &table,
+              .column = column,
+              .states = selection.states.size(),
+              .changes = std::vector<Fixed>(facts.steps.size())};
+  const auto value_of = [&](const Row& row) {
+    const Fixed value = !selection.has(row) ? 0
+                        : column            ? fixed_in(row[*column]).value_or(0)
+                                            : kOne;
+    total.has_fractions = total.has_fractions || value % kOne != 0;
+    return value;
+  };
+  for (const Row& row : table.start->rows) {
+    total.start += value_of(row);
+  }
+  for (const Life& life : table.lives) {
+    for (const Life::Version& it : life.versions) {
+      total.changes[it.step] += value_of(it.after) - value_of(it.before);
+    }
+  }
+  const std::string name = column ? table.column_name(*column) : "count";
+  const std::string rows = rows_in_words(table, selection);
+  total.words = !column                ? "the number of " + rows
+                : rows == table.name() ? fmt::format("the sum of {}.{}", rows, name)
+                                       : fmt::format("the {} of {}", name, rows);
+  total.alias = fmt::to_string(fmt::join(words_of(table.name() + " " + name), "_"));
+  total.sql = fmt::format(
+      "SELECT {} FROM {}{}",
+      column ? fmt::format("coalesce(sum({}), 0)", column_sql(table, *column)) : "count(*)",
+      table_sql(table), where_sql(conditions_of(table, selection)));
+  return total;
+}
+
+// Each set of the states that the rows have had, for each column of states.
+std::vector<Selection> selections_of(const TableFacts& table) {
+  constexpr std::size_t kMostStates = 6;
+  std::vector<Selection> all;
+  for (const StateColumn& by : table.state_columns) {
+    std::set<Value> seen;
+    for (const Life& life : table.lives) {
+      for (const Life::Version& it : life.versions) {
+        for (const Row* const row : {&it.before, &it.after}) {
+          if (!row->empty()) {
+            seen.insert(by.state_of(*row));
+          }
+        }
+      }
+    }
+    for (std::size_t mask = 1; seen.size() <= kMostStates && mask < 1U << seen.size(); ++mask) {
+      Selection& selection = all.emplace_back(Selection{.by = by});
+      for (std::size_t bit = 0; const Value& state : seen) {
+        if ((mask >> bit++ & 1U) != 0) {
+          selection.states.insert(state);
+        }
+      }
+    }
+  }
+  return all.empty() ? std::vector<Selection>(1) : all;
+}
+
+// Those of entries, whose sum may be constant, as in a double-entry ledger.
+bool has_both_signs(const TableFacts& table, std::size_t column) {
+  std::set<bool> signs;
+  for (const Life& life : table.lives) {
+    if (life.is_new()) {
+      signs.insert(fixed_in(life.versions.front().after[column]).value_or(0) < 0);
+    }
+  }
+  return signs.size() == 2;
+}
+
+void add_totals_of(const Facts& facts, const TableFacts& table, std::vector<Total>& all) {
+  std::vector<std::optional<std::size_t>> summed{std::nullopt};
+  for (std::size_t column = 0; column < table.end->columns.size(); ++column) {
+    const std::string& name = table.column_name(column);
+    if (std::ranges::count(table.levels, column) > 0) {
+      all.emplace_back(total_of(facts, table, column, {})).is_anchor = true;
+    } else if ((means(name, Meaning::stock) || means(name, Meaning::money)) &&
+               table.is_quantity(column)) {
+      summed.emplace_back(column);
+    }
+  }
+  for (const Selection& selection : selections_of(table)) {
+    for (const std::optional<std::size_t>& column : summed) {
+      Total total = total_of(facts, table, column, selection);
+      total.is_anchor = column && has_both_signs(table, *column) && total.change() == 0;
+      if (total.is_anchor || std::ranges::any_of(total.changes, std::identity())) {
+        all.push_back(std::move(total));
+      }
+    }
+  }
+}
+
+Total total_of_bank(const Facts& facts, bool counts) {
+  Total total{.is_anchor = true,
+              .words = counts ? "the number of charges" : "the sum of charges less refunds",
+              .alias = counts ? "charges" : "charged",
+              .sql = counts ? "SELECT count(*) FROM bank_charges WHERE refunded < amount"
+                            : "SELECT coalesce(sum(amount - refunded), 0) FROM bank_charges",
+              .changes = std::vector<Fixed>(facts.steps.size())};
+  for (const Payment& payment : facts.sample.payments) {
+    total.changes[facts.step_at(payment.at_us)] +=
+        (counts ? payment.charges : payment.amount) * kOne;
+  }
+  return total;
+}
+
+struct Equation {
+  struct Term {
+    std::int64_t factor = 1;
+    const Total* total = nullptr;
+  };
+  // A lower one is better.
+  using Rank = std::tuple<std::size_t, bool, std::size_t, bool, bool, std::size_t>;
+
+  std::vector<Term> terms;  // the anchor is first, with a positive factor
+  Rank rank = {};
+};
+
+// Nothing: it does not hold at the end, or only because a client has come back. The equation is
+// best whose sides have changed for the same request, and then in the same commit. No commit
+// includes a charge, so there it is the one that follows the charge.
+std::optional<Equation::Rank> rank_of(const Facts& facts,
+                                      const std::vector<Equation::Term>& terms) {
+  const Total& anchor = *terms.front().total;
+  std::map<std::size_t, Fixed> by_request;
+  Fixed difference = 0;
+  std::size_t steps_apart = 0;
+  for (std::size_t step = 0; step < facts.steps.size(); ++step) {
+    for (const auto& [factor, total] : terms) {
+      difference += factor * total->changes[step];
+      by_request[facts.steps[step].request] += factor * total->changes[step];
+    }
+    steps_apart += (anchor.table == nullptr ? difference < 0 : difference != 0) ? 1 : 0;
+  }
+  by_request.erase(kBackground);
+  const auto above =
+      std::ranges::count_if(by_request, [](const auto& it) { return it.second > 0; });
+  const auto below =
+      std::ranges::count_if(by_request, [](const auto& it) { return it.second < 0; });
+  if (difference != 0 || (above > 0 && below > 0)) {
+    return std::nullopt;
+  }
+  const Equation::Term& last = terms.back();
+  const std::int64_t ratio = terms.front().factor * std::abs(last.factor);
+  const bool is_other_level = terms.size() > 1 && last.total->is_anchor;
+  return Equation::Rank(above + below, anchor.table == nullptr && is_other_level, steps_apart,
+                        ratio != 1 && ratio != kCentsPerUnit, !last.total->column,
+                        last.total->states);
+}
+
+bool can_be_joined(const Total& a, const Total& b) {
+  return &a != &b && (a.table == nullptr || b.table == nullptr
+                          ? a.table != b.table
+                          : a.table->machine == b.table->machine && a.alias != b.alias);
+}
+
+class EquationSearch {
+ public:
+  EquationSearch(const Facts& facts, const Total& anchor) : facts_(facts), anchor_(anchor) {}
+
+  // Tries the anchor alone, then with one of the others, and only then with two.
+  std::optional<Equation> among(const std::vector<Total>& others) {
+    if (anchor_.table != nullptr) {
+      consider({{.total = &anchor_}});
+    }
+    if (!best_) {
+      for (const Total& other : others) {
+        consider_pair(other);
+      }
+    }
+    for (std::size_t i = 0; i < others.size() && (!best_ || best_->terms.size() == 3); ++i) {
+      for (const Total& third : std::span(others).subspan(i + 1)) {
+        consider_triple(others[i], third);
+      }
+    }
+    return best_;
+  }
+
+ private:
+  void consider(std::vector<Equation::Term> terms) {
+    const std::optional<Equation::Rank> rank = rank_of(facts_, terms);
+    if (rank && (!best_ || *rank < best_->rank)) {
+      best_ = {.terms = std::move(terms), .rank = *rank};
+    }
+  }
+
+  // The factors may also be a price, if one side counts rows.
+  void consider_pair(const Total& other) {
+    constexpr std::int64_t kLargestFactor = 1'000'000;
+    if (!can_be_joined(anchor_, other)) {
+      return;
+    }
+    const Fixed own = anchor_.change();
+    const Fixed theirs = other.change();
+    const auto consider_with = [&](std::int64_t factor, std::int64_t other_factor) {
+      consider({{.factor = factor, .total = &anchor_}, {.factor = other_factor, .total = &other}});
+    };
+    if (own == 0 || theirs == 0) {
+      for (const std::int64_t sign : {1, -1}) {
+        consider_with(1, sign);
+        consider_with(1, sign * kCentsPerUnit);
+      }
+      return;
+    }
+    const std::int64_t divisor = std::gcd(own, theirs) * (theirs < 0 ? -1 : 1);
+    const std::int64_t factor = theirs / divisor;
+    const std::int64_t other_factor = -own / divisor;
+    const std::int64_t ratio = factor * std::min(std::abs(other_factor), kLargestFactor);
+    const bool counts_things =
+        !other.column || means(other.table->column_name(*other.column), Meaning::stock);
+    if (ratio == 1 || ratio == kCentsPerUnit ||
+        (counts_things && factor <= kCentsPerUnit && std::abs(other_factor) < kLargestFactor &&
+         changes_in_proportion(other, factor, other_factor))) {
+      consider_with(factor, other_factor);
+    }
+  }
+
+  // Otherwise the factors only make an average of different prices.
+  bool changes_in_proportion(const Total& other, std::int64_t factor,
+                             std::int64_t other_factor) const {
+    return std::ranges::all_of(
+               anchor_.changes,
+               [&](Fixed it) { return (factor * it) % (other_factor * kOne) == 0; }) &&
+           !other.has_fractions;
+  }
+
+  void consider_triple(const Total& second, const Total& third) {
+    if (!can_be_joined(anchor_, second) || !can_be_joined(anchor_, third) ||
+        !can_be_joined(second, third) || second.change() == 0 || third.change() == 0) {
+      return;
+    }
+    for (const std::int64_t second_factor : {1, -1}) {
+      for (const std::int64_t third_factor : {1, -1}) {
+        if (anchor_.change() + (second_factor * second.change()) +
+                (third_factor * third.change()) ==
+            0) {
+          consider({{.total = &anchor_},
+                    {.factor = second_factor, .total = &second},
+                    {.factor = third_factor, .total = &third}});
+        }
+      }
+    }
+  }
+
+  const Facts& facts_;
+  const Total& anchor_;
+  std::optional<Equation> best_;
+};
+
+Check check_of(const Facts& facts, const Equation& equation) {
+  std::vector<std::string> totals;
+  std::vector<std::string> words;
+  std::vector<std::string> left;
+  std::vector<std::string> right;
+  Fixed constant = 0;
+  bool has_fractions = false;
+  std::string database;
+  for (const auto& [factor, total] : equation.terms) {
+    totals.push_back(fmt::format("  ({}) AS {}", total->sql, total->alias));
+    words.push_back(total->words);
+    (factor > 0 ? left : right)
+        .push_back(std::abs(factor) == 1 ? total->alias
+                                         : fmt::format("{} * {}", std::abs(factor), total->alias));
+    constant += factor * total->start;
+    has_fractions = has_fractions || total->has_fractions;
+    database = total->table == nullptr ? database : facts.database_of(*total->table);
+  }
+  if (constant < 0) {
+    left.push_back(number_sql(-constant));
+  } else if (constant > 0 || right.empty()) {
+    right.push_back(number_sql(constant));
+  }
+  const std::string one = fmt::to_string(fmt::join(left, " + "));
+  const std::string other = fmt::to_string(fmt::join(right, " + "));
+  const bool is_alone = words.size() == 1;
+  return {
+      .name = is_alone ? words.front() + " does not change"
+                       : fmt::format("{} agrees with {}", words.front(),
+                                     fmt::join(std::span(words).subspan(1), " and ")),
+      .reason =
+          is_alone ? "Requests have only moved it between rows." : "They have changed together.",
+      // The column may have floating-point numbers.
+      .query = fmt::format(
+          "SELECT * FROM (SELECT\n{}) totals\nWHERE {}", fmt::join(totals, ",\n"),
+          has_fractions ? fmt::format("abs({} - ({})) > 0.001", one, other) : one + " <> " + other),
+      .database = database};
+}
+
+}  // namespace
+
+void add_totals(const Facts& facts, Suggestions& to) {
+  std::vector<Total> all;
+  for (const TableFacts& table : facts.tables) {
+    if (!table.is_record && !table.lives.empty()) {
+      add_totals_of(facts, table, all);
+    }
+  }
+  std::set<std::pair<const TableFacts*, std::string>> explained;
+  const auto explain = [&](const Total& anchor) {
+    const std::optional<Equation> found = EquationSearch(facts, anchor).among(all);
+    if (found) {
+      to.checks.push_back(check_of(facts, *found));
+      for (const auto& [factor, total] : found->terms) {
+        explained.emplace(total->table, total->alias);
+      }
+    }
+    return found.has_value();
+  };
+  std::vector<const Total*> unexplained;
+  for (const Total& total : all) {
+    if (total.is_anchor && !explained.contains({total.table, total.alias}) && !explain(total)) {
+      unexplained.push_back(&total);
+    }
+  }
+  if (!facts.sample.payments.empty() && !explain(total_of_bank(facts, false)) &&
+      !explain(total_of_bank(facts, true))) {
+    to.gaps.emplace_back("no total in the tables agrees with the charges at the bank");
+  }
+  for (const Total* const total : unexplained) {
+    if (!explained.contains({total->table, total->alias})) {
+      to.gaps.push_back("no other total agrees with " + total->words);
+    }
+  }
+}
+
+}  // namespace suggest
