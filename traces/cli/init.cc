@@ -147,8 +147,8 @@ bool add_checks(const compose::Words& files, const std::string& own_file) {
   for (const std::string& name : found.broken) {
     say_row("Broken", fmt::format("\"{}\" fails without faults, with one request at a time", name));
   }
-  for (const std::string& gap : found.gaps) {
-    say_row("Unchecked", gap);
+  for (const std::string& total : found.unchecked) {
+    say_row("Unchecked", total + ", because nothing else has changed in step with it");
   }
   return found.known + found.checks.size() > 0;
 }

@@ -145,31 +145,35 @@ std::optional<std::size_t> quantity_column(const TableFacts& table) {
 // As the orders of a concert and its seats. `reference`: null if the parent has a single row.
 bool add_limit_of_parent(const Facts& facts, const TableFacts& child, const TableFacts& parent,
                          const Reference* reference, Suggestions& to) {
-  const Selection finished = child.finished();
+  const Selection valid = parent.has_new_rows() ? child.finished() : child.valid();
   const std::optional<std::size_t> quantity = quantity_column(child);
   std::map<const Row*, Fixed> used;
   for (const Row& row : child.end->rows) {
     const Row* const of =
         reference == nullptr ? parent.end->rows.data() : reference->parent_of(row);
-    if (finished.has(row) && of != nullptr) {
+    if (valid.has(row) && of != nullptr) {
       used[of] += quantity ? amount_in(row, *quantity) : kOne;
     }
   }
   for (std::size_t limit = 0; limit < parent.end->columns.size() && !used.empty(); ++limit) {
     const std::string& name = parent.column_name(limit);
-    const auto is_within = [&](const auto& it) { return it.second <= amount_in(*it.first, limit); };
+    // The quantity of an order is no limit for all that refers to it, but only for what reaches it.
+    const auto is_within = [&](const auto& it) {
+      const Fixed most = amount_in(*it.first, limit);
+      return parent.has_new_rows() ? it.second == most : it.second <= most;
+    };
     const bool is_money = means(name, Meaning::money) && !means(name, Meaning::stock);
-    if (!is_limit(parent, limit) || is_money || parent.is_updated(limit) ||
-        !std::ranges::all_of(used, is_within)) {
+    if (!is_limit(parent, limit) || is_money || !parent.levels.empty() ||
+        parent.is_updated(limit) || !std::ranges::all_of(used, is_within)) {
       continue;
     }
-    Conditions conditions = conditions_of(child, finished, "c");
+    Conditions conditions = conditions_of(child, valid, "c");
     if (reference != nullptr) {
       conditions.insert(conditions.begin(), column_sql(child, reference->column, "c") + " = " +
                                                 column_sql(parent, reference->parent_column, "p"));
     }
     to.checks.push_back(
-        {.name = fmt::format("the {} never exceed {}.{}", rows_in_words(child, finished),
+        {.name = fmt::format("the {} never exceed {}.{}", rows_in_words(child, valid),
                              parent.name(), name),
          .reason = "Requests have added such rows, and they have stayed within that limit.",
          .query = fmt::format(
@@ -190,7 +194,8 @@ bool add_limit_of_rows(const Facts& facts, const TableFacts& child, Suggestions&
            add_limit_of_parent(facts, child, it, nullptr, to);
   };
   const auto limits_own = [&](const Reference& it) {
-    return add_limit_of_parent(facts, child, *it.parent, &it, to);
+    return !means(it.parent->name(), Meaning::temporary) &&
+           add_limit_of_parent(facts, child, *it.parent, &it, to);
   };
   return std::ranges::any_of(child.references, limits_own) ||
          std::ranges::any_of(facts.tables, limits_all);

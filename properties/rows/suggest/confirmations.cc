@@ -171,8 +171,9 @@ std::optional<Check> confirmation_of(const Facts& facts, const TableFacts& table
   if (!promised) {
     return std::nullopt;
   }
-  const std::string confirmed = fmt::format("FROM {} r{}", rows::kRequestsTable,
-                                            where_sql(confirmed_sql(effects, table.engine)));
+  const std::string confirmed =
+      fmt::format("FROM {} r\nWHERE {}", rows::kRequestsTable,
+                  fmt::join(confirmed_sql(effects, table.engine), " AND "));
   Conditions own{state_sql(table, *promised, "t"), mention_sql(table, effects)};
   const bool is_mentioned = !own.back().empty();
   std::erase(own, "");
@@ -189,10 +190,11 @@ std::optional<Check> confirmation_of(const Facts& facts, const TableFacts& table
                             confirmed, rows)
               : fmt::format("SELECT * FROM (SELECT\n"
                             "  (SELECT count(*) FROM (SELECT DISTINCT client, path, body, "
-                            "idempotency_key\n    {}) different) AS confirmed,\n"
+                            "idempotency_key {}) different) AS confirmed,\n"
                             "  (SELECT count(*) {}) AS written) totals\n"
                             "WHERE {}confirmed > written",
-                            confirmed, rows, before == 0 ? "" : fmt::format("{} + ", before)),
+                            traces::escaped(confirmed, {{'\n', "\n    "}}), rows,
+                            before == 0 ? "" : fmt::format("{} + ", before)),
       .database = facts.database_of(table),
       .witness =
           fmt::format("SELECT 1 {} AND EXISTS (SELECT 1 FROM {})", confirmed, table_sql(table))};
@@ -216,7 +218,8 @@ std::map<std::string, Effects> effects_by_operation(const Facts& facts, const Ta
   }
   std::map<std::string, Effects> all;
   for (const auto& [index, effect] : by_request) {
-    if (effect.request->status / 100 < 4 && !effect.request->is_to_bank) {
+    const Request& it = *effect.request;
+    if (it.status / 100 < 4 && !it.is_to_bank && !it.operation.starts_with("GET ")) {
       all[effect.request->operation].push_back(effect);
     }
   }
@@ -225,12 +228,17 @@ std::map<std::string, Effects> effects_by_operation(const Facts& facts, const Ta
 
 }  // namespace
 
-// An operation gets one check, and that of a purchase or a parent is better than others.
+// An operation gets one check, and that of a purchase or a parent is better than others. Beside a
+// purchase, a sign-up or a cart gets none.
 void add_confirmations(const Facts& facts, Suggestions& to) {
   using Rank = std::tuple<bool, bool>;
   std::map<std::string, std::pair<Rank, Check>> best;
+  const bool has_purchases = std::ranges::any_of(facts.tables, [](const TableFacts& it) {
+    return !it.lives.empty() && means(it.name(), Meaning::purchase);
+  });
   for (const TableFacts& table : facts.tables) {
-    if (table.is_record) {
+    const bool is_of_visitor = means(table.name(), Meaning::visitor);
+    if (table.is_record || (is_of_visitor && has_purchases)) {
       continue;
     }
     const Rank rank(means(table.name(), Meaning::purchase),

@@ -136,8 +136,15 @@ void add_references(const std::deque<TableFacts>& all, TableFacts& child) {
       }
       for (const std::size_t target : referable_columns(child.end->columns[column], *parent.end)) {
         const Reference reference{.column = column, .parent = &parent, .parent_column = target};
+        const auto lacks_it = [&](const Life& it) {
+          return it.is_new() && !it.versions.front().after[column];
+        };
         if (target < parent.end->columns.size() && is_borne_out(child, reference)) {
           child.references.push_back(reference);
+          break;
+        }
+        if (!child.is_updated(column) && std::ranges::any_of(child.lives, lacks_it)) {
+          child.optional_references.push_back(column);
           break;
         }
       }
@@ -212,6 +219,13 @@ Selection TableFacts::finished() const {
   return selection.states.empty() ? Selection() : selection;
 }
 
+Selection TableFacts::valid() const {
+  Selection selection = finished();
+  std::erase_if(selection.states,
+                [](const Value& it) { return means(it.value_or(""), Meaning::undoing); });
+  return selection;
+}
+
 Facts::Facts(const Sample& of) : sample(of) {
   const rows::History& history = sample.history;
   std::set<std::int64_t> times_us;
@@ -240,9 +254,14 @@ Facts::Facts(const Sample& of) : sample(of) {
     }
   }
   for (TableFacts& table : tables) {
-    if (table.has_new_rows() && !table.is_record) {
+    if (table.has_new_rows()) {
       add_references(tables, table);
     }
+    // A record whose key is that of its parent, such as the mail for an order, is made exactly
+    // once.
+    std::erase_if(table.references, [&](const Reference& it) {
+      return table.is_record && table.end->key != std::vector{it.column};
+    });
   }
 }
 

@@ -57,12 +57,14 @@ struct StateColumn {
 // The rows in certain states.
 struct Selection {
   bool has(const Row& row) const {
-    return !row.empty() && (!by || states.contains(by->state_of(row)));
+    return !row.empty() && (!required || row[*required]) &&
+           (!by || states.contains(by->state_of(row)));
   }
   bool has_provisional_state() const;
 
   std::optional<StateColumn> by = {};  // nothing: all rows
   std::set<Value> states = {};
+  std::optional<std::size_t> required = {};  // a column that must not be NULL
 };
 
 struct TableFacts;
@@ -89,6 +91,7 @@ struct TableFacts {
   // The states in which the run has left the rows that it has written. A correct run with faults
   // may have others, such as "failed".
   Selection finished() const;
+  Selection valid() const;  // the same, without states such as "expired"
 
   const rows::Table* start = nullptr;
   const rows::Table* end = nullptr;
@@ -101,6 +104,7 @@ struct TableFacts {
   std::vector<std::size_t> undoing_columns = {};
   std::vector<std::size_t> levels = {};  // the quantities of stock or money that are updated
   std::vector<Reference> references = {};
+  std::vector<std::size_t> optional_references = {};  // which only some of the new rows have
 };
 
 struct Facts {

@@ -18,6 +18,8 @@ std::string_view vocabulary_of(Meaning meaning) {
       return "cart* basket* hold holds reservation* lease*";
     case Meaning::purchase:
       return "order* booking* purchase* sale* ticket* subscription* transfer* withdrawal* payout*";
+    case Meaning::visitor:
+      return "user users customer customers cart carts basket baskets address addresses";
     case Meaning::stock:
       return "stock* quantit* qty inventor* seats tickets units copies slots spots places rooms "
              "avail* remain* left free sold reserved booked held allocated taken used uses "
@@ -35,7 +37,8 @@ std::string_view vocabulary_of(Meaning meaning) {
     case Meaning::state:
       return "state status stage phase";
     case Meaning::undoing:
-      return "cancel* refunded delet* void* revoked released failed expired returned reversed";
+      return "cancel* refunded delet* void* revoked released failed expired returned reversed "
+             "declined rejected";
     case Meaning::expiry:
       return "expires expiry expiration until deadline";
     case Meaning::serial_number:

@@ -13,6 +13,7 @@ enum class Meaning : std::uint8_t {
   record,     // of attempts or messages, which differ between correct runs
   temporary,  // its rows may expire
   purchase,
+  visitor,
   // Of columns.
   stock,
   money,

@@ -10,12 +10,16 @@
 namespace suggest {
 namespace {
 
-// Whether the later step comes without a further request of a client. A webhook may need one, if
-// the clients pay at the bank themselves.
+// Whether the later step comes without a further request of a client. A webhook may follow from one
+// that has paid at the bank.
 bool follows_by_itself(const Facts& facts, std::size_t earlier, std::size_t later) {
-  const std::size_t request = facts.steps[later].request;
-  return request == kBackground ? std::ranges::none_of(facts.sample.requests, &Request::is_to_bank)
-                                : request == facts.steps[earlier].request;
+  const Step& from = facts.steps[earlier];
+  const Step& to = facts.steps[later];
+  const auto pays_between = [&](const Request& it) {
+    return it.is_to_bank && from.at_us < it.began_us && it.began_us < to.at_us;
+  };
+  return to.request == kBackground ? std::ranges::none_of(facts.sample.requests, pays_between)
+                                   : to.request == from.request;
 }
 
 class Relation {
@@ -131,9 +135,11 @@ class Relation {
       }
       ++entered;
       const auto comes_in_time = [&](const Life& child) {
-        const std::size_t step = child.versions.back().step;
-        return !refers(child.last(), parent.last()) || step <= entry->step ||
-               follows_by_itself(facts_, entry->step, step);
+        const auto finishes = std::ranges::find_if(
+            child.versions, [this](const Life::Version& it) { return finished_.has(it.after); });
+        return finishes == child.versions.end() || !refers(child.last(), parent.last()) ||
+               finishes->step <= entry->step ||
+               follows_by_itself(facts_, entry->step, finishes->step);
       };
       if (!std::ranges::all_of(child_.lives, comes_in_time)) {
         return false;
@@ -156,10 +162,12 @@ class Relation {
   const Selection finished_;
 };
 
-// The states that each row has left by itself.
+// The states that each row has left by itself, or that a job ends if the client does not.
 Selection passing_states_of(const Facts& facts, const TableFacts& table, const StateColumn& by) {
   Selection passing{.by = by};
   std::set<Value> lasting;
+  std::set<Value> left_by_client;
+  std::set<Value> left_by_job;
   for (const rows::Table* const rows : {table.start, table.end}) {
     for (const Row& row : rows->rows) {
       lasting.insert(by.state_of(row));
@@ -170,13 +178,18 @@ Selection passing_states_of(const Facts& facts, const TableFacts& table, const S
     for (const Life::Version& it : life.versions) {
       if (!it.before.empty() &&
           (it.after.empty() || by.state_of(it.before) != by.state_of(it.after))) {
-        (follows_by_itself(facts, entered, it.step) ? passing.states : lasting)
-            .insert(by.state_of(it.before));
+        const bool is_by_itself = follows_by_itself(facts, entered, it.step);
+        (is_by_itself ? passing.states : left_by_client).insert(by.state_of(it.before));
+        if (is_by_itself && facts.steps[it.step].request == kBackground) {
+          left_by_job.insert(by.state_of(it.before));
+        }
         entered = it.step;
       }
     }
   }
-  std::erase_if(passing.states, [&](const Value& it) { return lasting.contains(it); });
+  std::erase_if(passing.states, [&](const Value& it) {
+    return lasting.contains(it) || (left_by_client.contains(it) && !left_by_job.contains(it));
+  });
   return passing;
 }
 
@@ -185,12 +198,14 @@ Selection passing_states_of(const Facts& facts, const TableFacts& table, const S
 void add_relations(const Facts& facts, Suggestions& to) {
   for (const TableFacts& child : facts.tables) {
     for (const Reference& reference : child.references) {
-      if (means(child.name(), Meaning::temporary)) {
+      if (means(child.name(), Meaning::temporary) ||
+          means(reference.parent->name(), Meaning::temporary)) {
         continue;
       }
       const Relation relation(facts, child, reference);
       for (const std::optional<Check>& check :
-           {relation.child_implies_state(), relation.state_implies_child()}) {
+           {child.is_record ? std::nullopt : relation.child_implies_state(),
+            relation.state_implies_child()}) {
         if (check) {
           to.checks.push_back(*check);
         }
@@ -211,7 +226,7 @@ void add_passing_states(const Facts& facts, Suggestions& to) {
     if (!passing.states.empty()) {
       to.checks.push_back(
           {.name = fmt::format("no {} are left", rows_in_words(table, passing)),
-           .reason = "Each row has left that state without a further request.",
+           .reason = "Rows have left that state without a further request.",
            .query = fmt::format("SELECT {} FROM {}{}", key_sql(table, {changes->column}),
                                 table_sql(table), where_sql(conditions_of(table, passing))),
            .database = facts.database_of(table)});

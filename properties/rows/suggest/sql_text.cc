@@ -116,6 +116,9 @@ Conditions conditions_of(const TableFacts& table, const Selection& selection,
                          const std::string& alias) {
   Conditions conditions{state_sql(table, selection, alias)};
   std::erase(conditions, "");
+  if (selection.required) {
+    conditions.push_back(column_sql(table, *selection.required, alias) + " IS NOT NULL");
+  }
   for (const std::size_t column : table.undoing_columns) {
     const Life::Version& any = table.lives.front().versions.front();
     conditions.push_back(one_of_sql(table, column_sql(table, column, alias),
@@ -129,6 +132,11 @@ std::string where_sql(const Conditions& conditions) {
 }
 
 std::string rows_in_words(const TableFacts& table, const Selection& selection) {
+  if (selection.required) {
+    return fmt::format("{} with {}",
+                       rows_in_words(table, {.by = selection.by, .states = selection.states}),
+                       table.column_name(*selection.required));
+  }
   if (!selection.by || selects_all(selection)) {
     return table.name();
   }

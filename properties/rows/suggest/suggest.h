@@ -53,11 +53,13 @@ struct Check {
   std::string database = {};  // empty unless several machines have its table
   std::string witness = {};   // a query that returns rows unless the check is vacuous; may be empty
   bool is_obvious = false;    // so it is right even if a run without faults breaks it
+  // The total that it explains, or empty. Checks of one total are alternatives, the best first.
+  std::string total = {};
 };
 
 struct Suggestions {
   std::vector<Check> checks = {};
-  std::vector<std::string> gaps = {};  // stock or money for which no check was found
+  std::vector<std::string> totals = {};  // of stock or money, each of which should get a check
 };
 
 Suggestions suggest_checks(const Sample& sample);

@@ -4,6 +4,7 @@
 // Each total of stock or money is an anchor. The search is for other totals that have changed with
 // it, so that a weighted sum of them is the same at the start and at the end of the run.
 #include <algorithm>
+#include <array>
 #include <map>
 #include <numeric>
 #include <tuple>
@@ -91,7 +92,15 @@ std::vector<Selection> selections_of(const TableFacts& table) {
       }
     }
   }
-  return all.empty() ? std::vector<Selection>(1) : all;
+  all.resize(std::max<std::size_t>(all.size(), 1));
+  // As the orders that have a voucher.
+  const std::size_t plain = all.size();
+  for (const std::size_t column : table.optional_references) {
+    for (std::size_t i = 0; i < plain; ++i) {
+      all.emplace_back(Selection(all[i])).required = column;
+    }
+  }
+  return all;
 }
 
 // Those of entries, whose sum may be constant, as in a double-entry ledger.
@@ -147,42 +156,65 @@ struct Equation {
     const Total* total = nullptr;
   };
   // A lower one is better.
-  using Rank = std::tuple<std::size_t, bool, std::size_t, bool, bool, std::size_t>;
+  using Rank = std::tuple<std::size_t, std::size_t, bool, std::size_t, bool, bool, std::size_t>;
 
   std::vector<Term> terms;  // the anchor is first, with a positive factor
   Rank rank = {};
 };
 
+// How the sides of an equation have come apart during the run.
+struct Course {
+  Course(const Facts& facts, const std::vector<Equation::Term>& terms) {
+    const bool is_of_bank = terms.front().total->table == nullptr;
+    for (std::size_t step = 0; step < facts.steps.size(); ++step) {
+      Fixed change = 0;
+      for (const auto& [factor, total] : terms) {
+        change += factor * total->changes[step];
+      }
+      difference += change;
+      steps_apart += (is_of_bank ? difference < 0 : difference != 0) ? 1 : 0;
+      if (const std::size_t request = facts.steps[step].request; request != kBackground) {
+        by_request[request] += change;
+      } else if (change != 0) {
+        background_raises.insert(change > 0);
+      }
+    }
+    std::erase_if(by_request, [](const auto& it) { return it.second == 0; });
+  }
+
+  // Whether a request has made up for an earlier one, in a way in which no job or webhook has.
+  bool needs_client() const {
+    return std::ranges::any_of(by_request, [this](const auto& it) {
+      const bool raises = it.second > 0;
+      return raises != (by_request.begin()->second > 0) && !background_raises.contains(raises);
+    });
+  }
+
+  Fixed difference = 0;  // at the end
+  // No commit includes a charge. So for the bank only the steps count in which the rows are ahead.
+  std::size_t steps_apart = 0;
+  std::map<std::size_t, Fixed> by_request;  // what each has left unbalanced
+  std::set<bool> background_raises;
+};
+
 // Nothing: it does not hold at the end, or only because a client has come back. The equation is
-// best whose sides have changed for the same request, and then in the same commit. No commit
-// includes a charge, so there it is the one that follows the charge.
+// best whose sides have changed for the same request, and then in the same commit.
 std::optional<Equation::Rank> rank_of(const Facts& facts,
                                       const std::vector<Equation::Term>& terms) {
   const Total& anchor = *terms.front().total;
-  std::map<std::size_t, Fixed> by_request;
-  Fixed difference = 0;
-  std::size_t steps_apart = 0;
-  for (std::size_t step = 0; step < facts.steps.size(); ++step) {
-    for (const auto& [factor, total] : terms) {
-      difference += factor * total->changes[step];
-      by_request[facts.steps[step].request] += factor * total->changes[step];
-    }
-    steps_apart += (anchor.table == nullptr ? difference < 0 : difference != 0) ? 1 : 0;
-  }
-  by_request.erase(kBackground);
-  const auto above =
-      std::ranges::count_if(by_request, [](const auto& it) { return it.second > 0; });
-  const auto below =
-      std::ranges::count_if(by_request, [](const auto& it) { return it.second < 0; });
-  if (difference != 0 || (above > 0 && below > 0)) {
+  const Course course(facts, terms);
+  // Two totals that have changed once each, and apart, may have nothing to do with each other.
+  const bool may_be_chance = anchor.table != nullptr && !course.by_request.empty() &&
+                             std::ranges::count_if(anchor.changes, std::identity()) < 2;
+  if (course.difference != 0 || course.needs_client() || may_be_chance) {
     return std::nullopt;
   }
-  const Equation::Term& last = terms.back();
-  const std::int64_t ratio = terms.front().factor * std::abs(last.factor);
-  const bool is_other_level = terms.size() > 1 && last.total->is_anchor;
-  return Equation::Rank(above + below, anchor.table == nullptr && is_other_level, steps_apart,
-                        ratio != 1 && ratio != kCentsPerUnit, !last.total->column,
-                        last.total->states);
+  const Total& last = *terms.back().total;
+  const std::int64_t ratio = terms.front().factor * std::abs(terms.back().factor);
+  const bool is_indirect = (anchor.table == nullptr && last.is_anchor) ||
+                           (last.table != nullptr && means(last.table->name(), Meaning::temporary));
+  return Equation::Rank(course.by_request.size(), terms.size(), is_indirect, course.steps_apart,
+                        ratio != 1 && ratio != kCentsPerUnit, !last.column, last.states);
 }
 
 bool can_be_joined(const Total& a, const Total& b) {
@@ -195,29 +227,30 @@ class EquationSearch {
  public:
   EquationSearch(const Facts& facts, const Total& anchor) : facts_(facts), anchor_(anchor) {}
 
-  // Tries the anchor alone, then with one of the others, and only then with two.
-  std::optional<Equation> among(const std::vector<Total>& others) {
+  // Tries the anchor alone, and with one or two of the others. The best comes first. A further run
+  // may refute it, so some more follow.
+  std::vector<Equation> among(const std::vector<Total>& others) {
+    constexpr std::size_t kAlternatives = 6;
     if (anchor_.table != nullptr) {
       consider({{.total = &anchor_}});
     }
-    if (!best_) {
-      for (const Total& other : others) {
-        consider_pair(other);
-      }
+    for (const Total& other : others) {
+      consider_pair(other);
     }
-    for (std::size_t i = 0; i < others.size() && (!best_ || best_->terms.size() == 3); ++i) {
+    for (std::size_t i = 0; i < others.size(); ++i) {
       for (const Total& third : std::span(others).subspan(i + 1)) {
         consider_triple(others[i], third);
       }
     }
-    return best_;
+    std::ranges::stable_sort(found_, {}, &Equation::rank);
+    found_.resize(std::min(found_.size(), kAlternatives));
+    return found_;
   }
 
  private:
   void consider(std::vector<Equation::Term> terms) {
-    const std::optional<Equation::Rank> rank = rank_of(facts_, terms);
-    if (rank && (!best_ || *rank < best_->rank)) {
-      best_ = {.terms = std::move(terms), .rank = *rank};
+    if (const std::optional<Equation::Rank> rank = rank_of(facts_, terms)) {
+      found_.push_back({.terms = std::move(terms), .rank = *rank});
     }
   }
 
@@ -281,7 +314,7 @@ class EquationSearch {
 
   const Facts& facts_;
   const Total& anchor_;
-  std::optional<Equation> best_;
+  std::vector<Equation> found_;
 };
 
 Check check_of(const Facts& facts, const Equation& equation) {
@@ -332,30 +365,26 @@ void add_totals(const Facts& facts, Suggestions& to) {
       add_totals_of(facts, table, all);
     }
   }
-  std::set<std::pair<const TableFacts*, std::string>> explained;
-  const auto explain = [&](const Total& anchor) {
-    const std::optional<Equation> found = EquationSearch(facts, anchor).among(all);
-    if (found) {
-      to.checks.push_back(check_of(facts, *found));
-      for (const auto& [factor, total] : found->terms) {
-        explained.emplace(total->table, total->alias);
+  std::set<const Total*> explained;
+  const auto explain = [&](const Total& anchor, const std::string& name) {
+    for (const Equation& found : EquationSearch(facts, anchor).among(all)) {
+      const bool is_best = explained.insert(&anchor).second;
+      to.checks.emplace_back(check_of(facts, found)).total = name;
+      for (const auto& [factor, total] : is_best ? found.terms : std::vector<Equation::Term>()) {
+        explained.insert(total);
       }
     }
-    return found.has_value();
   };
-  std::vector<const Total*> unexplained;
   for (const Total& total : all) {
-    if (total.is_anchor && !explained.contains({total.table, total.alias}) && !explain(total)) {
-      unexplained.push_back(&total);
+    if (total.is_anchor && !explained.contains(&total)) {
+      explain(total, to.totals.emplace_back(total.words));
     }
   }
-  if (!facts.sample.payments.empty() && !explain(total_of_bank(facts, false)) &&
-      !explain(total_of_bank(facts, true))) {
-    to.gaps.emplace_back("no total in the tables agrees with the charges at the bank");
-  }
-  for (const Total* const total : unexplained) {
-    if (!explained.contains({total->table, total->alias})) {
-      to.gaps.push_back("no other total agrees with " + total->words);
+  const std::array of_bank{total_of_bank(facts, false), total_of_bank(facts, true)};
+  if (!facts.sample.payments.empty()) {
+    to.totals.push_back(of_bank.front().words);
+    for (const Total& total : of_bank) {
+      explain(total, to.totals.back());
     }
   }
 }

@@ -71,16 +71,16 @@ bool precedes_insert(const Facts& facts, const TableFacts& table, const Lookup& 
   });
 }
 
-// The most finished rows that are equal in these columns.
+// The most valid rows that are equal in these columns.
 std::size_t largest_group(const TableFacts& table, const Columns& columns) {
-  const Selection finished = table.finished();
+  const Selection valid = table.valid();
   std::map<Row, std::size_t> sizes;
   std::size_t largest = 0;
   for (const Row& row : table.end->rows) {
     Row values;
     std::ranges::transform(columns, std::back_inserter(values),
                            [&](std::size_t column) { return row[column]; });
-    if (finished.has(row) && std::ranges::count(values, Value()) == 0) {
+    if (valid.has(row) && std::ranges::count(values, Value()) == 0) {
       largest = std::max(largest, ++sizes[values]);
     }
   }
@@ -108,8 +108,8 @@ void add_group_limit(const Facts& facts, const TableFacts& table, const Columns&
   if (most == 0 || is_enforced(facts, table, columns)) {
     return;
   }
-  const Selection finished = table.finished();
-  Conditions conditions = conditions_of(table, finished);
+  const Selection valid = table.valid();
+  Conditions conditions = conditions_of(table, valid);
   std::vector<std::string> names;
   std::vector<std::string> sql;
   for (const std::size_t column : columns) {
@@ -117,7 +117,7 @@ void add_group_limit(const Facts& facts, const TableFacts& table, const Columns&
     sql.push_back(column_sql(table, column));
     conditions.push_back(sql.back() + " IS NOT NULL");
   }
-  const std::string rows = rows_in_words(table, finished);
+  const std::string rows = rows_in_words(table, valid);
   const std::string grouped = fmt::to_string(fmt::join(sql, ", "));
   Check& check = to.checks.emplace_back(
       Check{.name = {}, .reason = reason, .query = {}, .database = facts.database_of(table)});

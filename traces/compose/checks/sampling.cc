@@ -51,7 +51,7 @@ std::vector<suggest::Payment> sampled_payments(const BankRecords& records) {
 }
 
 auto members_of_check(auto& it) {
-  return std::tie(it.name, it.reason, it.query, it.database, it.witness, it.is_obvious);
+  return std::tie(it.name, it.reason, it.query, it.database, it.witness, it.is_obvious, it.total);
 }
 
 }  // namespace
@@ -99,11 +99,11 @@ std::vector<CheckResult> results_of(const suggest::Suggestions& suggestions, Rea
 
 faults::Json to_json(const suggest::Suggestions& suggestions) {
   const auto json_of = [](const suggest::Check& it) { return faults::Json(members_of_check(it)); };
-  return faults::Json::array({traces::json_list(suggestions.checks, json_of), suggestions.gaps});
+  return faults::Json::array({traces::json_list(suggestions.checks, json_of), suggestions.totals});
 }
 
 suggest::Suggestions suggestions_from(const faults::Json& json) {
-  suggest::Suggestions suggestions{.gaps = json.at(1)};
+  suggest::Suggestions suggestions{.totals = json.at(1)};
   for (const faults::Json& members : json.at(0)) {
     std::size_t next = 0;
     std::apply([&](auto&... each) { (members.at(next++).get_to(each), ...); },

@@ -78,11 +78,12 @@ SuggestedChecks suggest_by_serial_runs(const Project& project, trial::Setup setu
       results[i].insert(of_seed.at(i).get<CheckResult>());
     }
   }
-  SuggestedChecks found{.gaps = suggestions.gaps};
+  SuggestedChecks found{.unchecked = suggestions.totals};
   for (std::size_t i = 0; i < results.size(); ++i) {
     const suggest::Check& check = suggestions.checks[i];
     const bool fails = results[i].contains(CheckResult::fails);
-    if (results[i].contains(CheckResult::is_useless) || (fails && !check.is_obvious)) {
+    if (results[i].contains(CheckResult::is_useless) || (fails && !check.is_obvious) ||
+        (!check.total.empty() && std::erase(found.unchecked, check.total) == 0)) {
       continue;
     }
     if (fails) {

@@ -9,8 +9,8 @@ namespace compose {
 struct SuggestedChecks {
   std::vector<suggest::Check> checks = {};  // without those that the project has
   Words broken = {};                        // the names of those that fail without any fault
-  Words gaps = {};
-  std::size_t known = 0;  // how many it has already
+  Words unchecked = {};                     // totals of stock or money
+  std::size_t known = 0;                    // how many it has already
 };
 
 // The first serial run suggests them, and they must hold in two more. `project`: with its own
