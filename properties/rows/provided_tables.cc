@@ -37,8 +37,11 @@ QueryWords words_of_query(const std::string& sql, Engine engine) {
 }
 
 std::string literal_of(const Value& value, ProvidedTable::Type type, Engine engine) {
-  if (!value || type == ProvidedTable::Type::number) {
-    return value.value_or("NULL");
+  if (type == ProvidedTable::Type::number) {  // PostgreSQL takes a column of NULLs for text
+    return value.value_or(engine == Engine::postgres ? "NULL::bigint" : "NULL");
+  }
+  if (!value) {
+    return "NULL";
   }
   const bool is_jsonb = type == ProvidedTable::Type::json && engine == Engine::postgres;
   return text_literal(*value, engine) + (is_jsonb ? "::jsonb" : "");

@@ -132,10 +132,10 @@ void add_limit_in_row(const Facts& facts, const TableFacts& table, std::size_t l
   }
 }
 
-// The column that says how many things a row stands for. Nothing: one.
-std::optional<std::size_t> quantity_column(const TableFacts& table) {
+// The first quantity with that meaning.
+std::optional<std::size_t> summed_column(const TableFacts& table, Meaning meaning) {
   for (std::size_t column = 0; column < table.end->columns.size(); ++column) {
-    if (means(table.column_name(column), Meaning::stock) && table.is_quantity(column)) {
+    if (means(table.column_name(column), meaning) && table.is_quantity(column)) {
       return column;
     }
   }
@@ -146,25 +146,29 @@ std::optional<std::size_t> quantity_column(const TableFacts& table) {
 bool add_limit_of_parent(const Facts& facts, const TableFacts& child, const TableFacts& parent,
                          const Reference* reference, Suggestions& to) {
   const Selection valid = parent.has_new_rows() ? child.finished() : child.valid();
-  const std::optional<std::size_t> quantity = quantity_column(child);
-  std::map<const Row*, Fixed> used;
-  for (const Row& row : child.end->rows) {
-    const Row* const of =
-        reference == nullptr ? parent.end->rows.data() : reference->parent_of(row);
-    if (valid.has(row) && of != nullptr) {
-      used[of] += quantity ? amount_in(row, *quantity) : kOne;
-    }
-  }
-  for (std::size_t limit = 0; limit < parent.end->columns.size() && !used.empty(); ++limit) {
+  for (std::size_t limit = 0; limit < parent.end->columns.size(); ++limit) {
     const std::string& name = parent.column_name(limit);
+    const bool is_money = means(name, Meaning::money) && !means(name, Meaning::stock);
+    const std::optional<std::size_t> quantity =
+        summed_column(child, is_money ? Meaning::money : Meaning::stock);
+    if (!is_limit(parent, limit) || !parent.levels.empty() || parent.is_updated(limit) ||
+        (is_money && !quantity)) {
+      continue;
+    }
+    std::map<const Row*, Fixed> used;
+    for (const Row& row : child.end->rows) {
+      const Row* const of =
+          reference == nullptr ? parent.end->rows.data() : reference->parent_of(row);
+      if (valid.has(row) && of != nullptr) {
+        used[of] += quantity ? amount_in(row, *quantity) : kOne;
+      }
+    }
     // The quantity of an order is no limit for all that refers to it, but only for what reaches it.
     const auto is_within = [&](const auto& it) {
       const Fixed most = amount_in(*it.first, limit);
       return parent.has_new_rows() ? it.second == most : it.second <= most;
     };
-    const bool is_money = means(name, Meaning::money) && !means(name, Meaning::stock);
-    if (!is_limit(parent, limit) || is_money || !parent.levels.empty() ||
-        parent.is_updated(limit) || !std::ranges::all_of(used, is_within)) {
+    if (used.empty() || !std::ranges::all_of(used, is_within)) {
       continue;
     }
     Conditions conditions = conditions_of(child, valid, "c");

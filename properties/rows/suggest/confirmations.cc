@@ -53,7 +53,7 @@ bool has_word(const std::string& text, const std::string& word) {
 // state the outcome. Empty: they have nothing in common.
 std::string likeness_sql(const Effects& effects, const char* column, std::string Request::* member,
                          rows::Engine engine) {
-  constexpr std::size_t kFirstWords = 2;
+  constexpr std::size_t kFirstWords = 6;
   const Request& first = *effects.front().request;
   const auto is_common = [&](const std::string& word) {
     return word.find_first_of("0123456789") == std::string::npos &&
@@ -61,7 +61,7 @@ std::string likeness_sql(const Effects& effects, const char* column, std::string
                effects, [&](const Effect& it) { return has_word(it.request->*member, word); });
   };
   const auto states_outcome = [](const std::string& word) {
-    return means(word, Meaning::state) || word == "ok" || word == "success" || word == "result";
+    return means(word, Meaning::state) || word == "ok" || word == "success";
   };
   const std::vector<std::string> words = words_in_text(first.*member);
   std::vector<std::string> kept;

@@ -91,6 +91,27 @@ void classify_columns(TableFacts& table) {
   table.state_columns.insert(table.state_columns.end(), nullable.begin(), nullable.end());
 }
 
+// A row that begins as "refunded" is a refund, and has not been undone.
+void find_undone_states(const Facts& facts, TableFacts& table) {
+  const std::optional<StateColumn> by = table.main_state();
+  for (const Life& life : table.lives) {
+    for (const Life::Version& it : life.versions) {
+      if (!by || it.after.empty()) {
+        continue;
+      }
+      const Value state = by->state_of(it.after);
+      const std::size_t request = facts.steps[it.step].request;
+      const std::string cause =
+          request == kBackground ? "" : facts.sample.requests[request].operation;
+      const bool changes = !it.before.empty() && by->state_of(it.before) != state;
+      if (means(state.value_or(""), Meaning::refusal) ||
+          (changes && means(state.value_or("") + " " + cause, Meaning::undoing))) {
+        table.undone_states.insert(state);
+      }
+    }
+  }
+}
+
 // Those of the parent that the column may refer to, by the catalog or else by their names.
 std::vector<std::size_t> referable_columns(const rows::Column& own, const rows::Table& parent) {
   if (!own.referenced_table.empty()) {
@@ -178,6 +199,13 @@ const Row* Reference::parent_of(const Row& child) const {
   return found == parent->end->rows.end() ? nullptr : &*found;
 }
 
+const Life* Reference::life_of_parent(const Row& child) const {
+  const auto found = std::ranges::find_if(parent->lives, [&](const Life& it) {
+    return !it.last().empty() && it.last()[parent_column] == child[column];
+  });
+  return found == parent->lives.end() ? nullptr : &*found;
+}
+
 bool TableFacts::has_new_rows() const { return std::ranges::any_of(lives, &Life::is_new); }
 
 bool TableFacts::is_updated(std::size_t column) const {
@@ -221,8 +249,7 @@ Selection TableFacts::finished() const {
 
 Selection TableFacts::valid() const {
   Selection selection = finished();
-  std::erase_if(selection.states,
-                [](const Value& it) { return means(it.value_or(""), Meaning::undoing); });
+  std::erase_if(selection.states, [this](const Value& it) { return undone_states.contains(it); });
   return selection;
 }
 
@@ -251,6 +278,7 @@ Facts::Facts(const Sample& of) : sample(of) {
     table.is_record = means(table.name(), Meaning::record) && table.has_new_rows();
     if (!is_redis && !table.is_record && !table.lives.empty()) {
       classify_columns(table);
+      find_undone_states(*this, table);
     }
   }
   for (TableFacts& table : tables) {

@@ -72,6 +72,8 @@ struct TableFacts;
 struct Reference {
   // Null: there is none at the end of the run.
   const Row* parent_of(const Row& child) const;
+  // Null also if the run has not written the parent.
+  const Life* life_of_parent(const Row& child) const;
 
   std::size_t column = 0;
   const TableFacts* parent = nullptr;
@@ -91,7 +93,8 @@ struct TableFacts {
   // The states in which the run has left the rows that it has written. A correct run with faults
   // may have others, such as "failed".
   Selection finished() const;
-  Selection valid() const;  // the same, without states such as "expired"
+  // The same, without states such as "expired" and "rejected".
+  Selection valid() const;
 
   const rows::Table* start = nullptr;
   const rows::Table* end = nullptr;
@@ -102,6 +105,7 @@ struct TableFacts {
   std::vector<StateColumn> state_columns = {};
   // Such as cancelled_at. Each has one value throughout, and only rows with that value count.
   std::vector<std::size_t> undoing_columns = {};
+  std::set<Value> undone_states = {};    // of the main state
   std::vector<std::size_t> levels = {};  // the quantities of stock or money that are updated
   std::vector<Reference> references = {};
   std::vector<std::size_t> optional_references = {};  // which only some of the new rows have

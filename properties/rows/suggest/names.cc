@@ -13,11 +13,12 @@ std::string_view vocabulary_of(Meaning meaning) {
       return "log logs audit* event events histor* attempt* session* outbox* inbox* job jobs task* "
              "queue* notif* mail* email* message* webhook* idempoten* lock locks token* cache* "
              "metric* stat stats activit* heartbeat* request* error* failure* analytics rate "
-             "processed visit*";
+             "processed visit* transition* timeline feed* changelog*";
     case Meaning::temporary:
       return "cart* basket* hold holds reservation* lease*";
     case Meaning::purchase:
-      return "order* booking* purchase* sale* ticket* subscription* transfer* withdrawal* payout*";
+      return "order* booking* purchase* sale* ticket* subscription* transfer* withdrawal* payout* "
+             "pledge* donation* enrol* claim* rental*";
     case Meaning::visitor:
       return "user users customer customers cart carts basket baskets address addresses";
     case Meaning::stock:
@@ -35,10 +36,15 @@ std::string_view vocabulary_of(Meaning meaning) {
       return "attempt* tries retr* version* revision lock* seq* next last counter view* hit hits "
              "visit* login* error* fail* updated modified seen priority ttl per";
     case Meaning::state:
-      return "state status stage phase";
+      return "state status stage phase result outcome";
     case Meaning::undoing:
-      return "cancel* refunded delet* void* revoked released failed expired returned reversed "
-             "declined rejected";
+      return "cancel* refunded delete* void* revoked released failed expired returned reversed";
+    case Meaning::refusal:
+      return "failed declined rejected refused denied error";
+    case Meaning::beginning:
+      return "start* begin* from arrival checkin in";
+    case Meaning::ending:
+      return "end ends ending to until departure checkout out";
     case Meaning::expiry:
       return "expires expiry expiration until deadline";
     case Meaning::serial_number:

@@ -22,12 +22,15 @@ enum class Meaning : std::uint8_t {
   state,
   undoing,  // such as cancelled_at
   expiry,
+  beginning,  // of a period
+  ending,
   serial_number,
   place,  // of which there is only one, such as a seat
   reference,
   owner,
   // Of states.
   provisional,
+  refusal,
 };
 
 // In lower case: "seatsLeft" and "seats_left" both have "seats" and "left".

@@ -39,7 +39,7 @@ class Relation {
       if (!implied.by || !life.is_new() || !finished_.has(life.last())) {
         continue;
       }
-      const Life* const parent = life_of_parent(life.last());
+      const Life* const parent = reference_.life_of_parent(life.last());
       const std::size_t inserted = life.versions.front().step;
       const std::size_t from = facts_.end_of_work(life.versions.back().step);
       if (parent == nullptr || (parent->is_new() && parent->versions.front().step == inserted) ||
@@ -112,20 +112,14 @@ class Relation {
            child[reference_.column] == parent[reference_.parent_column];
   }
 
-  const Life* life_of_parent(const Row& child) const {
-    const auto found = std::ranges::find_if(
-        parent_.lives, [&](const Life& it) { return refers(child, it.last()); });
-    return found == parent_.lives.end() ? nullptr : &*found;
-  }
-
   std::ptrdiff_t children_of(const Row& parent) const {
     return std::ranges::count_if(
         child_.end->rows, [&](const Row& it) { return finished_.has(it) && refers(it, parent); });
   }
 
-  // Some parent must have come into the state during the run.
+  // Some parent must have come into the state and got its child without a further request.
   bool implies_child(const Selection& selection) const {
-    std::size_t entered = 0;
+    bool has_come_by_itself = false;
     for (const Life& parent : parent_.lives) {
       const auto entry = std::ranges::find_if(parent.versions, [&](const Life::Version& it) {
         return !selection.has(it.before) && selection.has(it.after);
@@ -133,19 +127,21 @@ class Relation {
       if (entry == parent.versions.end() || !selection.has(parent.last())) {
         continue;
       }
-      ++entered;
-      const auto comes_in_time = [&](const Life& child) {
+      for (const Life& child : child_.lives) {
         const auto finishes = std::ranges::find_if(
             child.versions, [this](const Life::Version& it) { return finished_.has(it.after); });
-        return finishes == child.versions.end() || !refers(child.last(), parent.last()) ||
-               finishes->step <= entry->step ||
-               follows_by_itself(facts_, entry->step, finishes->step);
-      };
-      if (!std::ranges::all_of(child_.lives, comes_in_time)) {
-        return false;
+        if (finishes == child.versions.end() || !refers(child.last(), parent.last())) {
+          continue;
+        }
+        if (finishes->step <= entry->step ||
+            follows_by_itself(facts_, entry->step, finishes->step)) {
+          has_come_by_itself = true;
+        } else if (facts_.steps[finishes->step].request != kBackground) {
+          return false;
+        }
       }
     }
-    return entered > 0 && std::ranges::all_of(parent_.end->rows, [&](const Row& row) {
+    return has_come_by_itself && std::ranges::all_of(parent_.end->rows, [&](const Row& row) {
              return !selection.has(row) || children_of(row) > 0;
            });
   }

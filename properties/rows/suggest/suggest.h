@@ -36,7 +36,7 @@ struct Payment {
   std::int64_t charges = 0;  // how it changes the number of charges that are not refunded in full
 };
 
-// It has no secrets, except in `statements`, whose values reach no suggestion.
+// It has no secrets, except in `statements`. A value of those is only used if a row has it too.
 struct Sample {
   rows::History history = {};
   std::map<std::string, rows::Engine> engines = {};  // by machine; SQLite is the default

@@ -8,6 +8,7 @@
 #include <map>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 #include "properties/rows/suggest/names.h"
 #include "properties/rows/suggest/shapes.h"
@@ -27,6 +28,8 @@ struct Total {
   std::size_t states = 0;                  // that it selects
   bool is_anchor = false;
   bool has_fractions = false;
+  bool is_ledger = false;             // it has negative entries, which undo others
+  bool ignores_parent_state = false;  // so it may count the items of an order that has failed
   std::string words = {};
   std::string alias = {};
   std::string sql = {};
@@ -68,6 +71,45 @@ Total total_of(const Facts& facts, const TableFacts& table, std::optional<std::s
   return total;
 }
 
+// As the quantities of the items of paid orders. REQUIRES: the rows of `child` are not updated.
+Total total_by_parent(const Facts& facts, const TableFacts& child,
+                      std::optional<std::size_t> column, const Reference& reference,
+                      const Selection& of_parent) {
+  const TableFacts& parent = *reference.parent;
+  Total total = total_of(facts, child, column, {});
+  const auto value_of = [&](const Row& row, const Row& parent_row) {
+    return row.empty() || !of_parent.has(parent_row) ? 0
+           : column                                  ? fixed_in(row[*column]).value_or(0)
+                                                     : kOne;
+  };
+  total.start = 0;
+  for (const Row& row : child.start->rows) {
+    const auto found =
+        std::ranges::find(parent.start->rows, row[reference.column],
+                          [&](const Row& it) { return it[reference.parent_column]; });
+    total.start += found == parent.start->rows.end() ? 0 : value_of(row, *found);
+  }
+  std::ranges::fill(total.changes, 0);
+  for (const Life& life : child.lives) {
+    const Life* const of =
+        life.is_new() ? reference.life_of_parent(life.versions.front().after) : nullptr;
+    Fixed before = 0;
+    for (std::size_t step = 0; of != nullptr && step < facts.steps.size(); ++step) {
+      const Fixed now = value_of(life.as_of(step), of->as_of(step));
+      total.changes[step] += now - std::exchange(before, now);
+    }
+  }
+  total.states = of_parent.states.size();
+  total.words += " of " + rows_in_words(parent, of_parent);
+  total.sql = fmt::format(
+      "SELECT {} FROM {} c JOIN {} p ON {} = {}\n   {}",
+      column ? fmt::format("coalesce(sum({}), 0)", column_sql(child, *column, "c")) : "count(*)",
+      table_sql(child), table_sql(parent), column_sql(child, reference.column, "c"),
+      column_sql(parent, reference.parent_column, "p"),
+      where_sql(conditions_of(parent, of_parent, "p")));
+  return total;
+}
+
 // Each set of the states that the rows have had, for each column of states.
 std::vector<Selection> selections_of(const TableFacts& table) {
   constexpr std::size_t kMostStates = 6;
@@ -103,15 +145,25 @@ std::vector<Selection> selections_of(const TableFacts& table) {
   return all;
 }
 
-// Those of entries, whose sum may be constant, as in a double-entry ledger.
-bool has_both_signs(const TableFacts& table, std::size_t column) {
-  std::set<bool> signs;
+// Whether new rows have negative values in the column, other ones, or both.
+std::set<bool> signs_in(const TableFacts& table, std::optional<std::size_t> column) {
+  std::set<bool> are_negative;
   for (const Life& life : table.lives) {
-    if (life.is_new()) {
-      signs.insert(fixed_in(life.versions.front().after[column]).value_or(0) < 0);
+    if (column && life.is_new()) {
+      are_negative.insert(fixed_in(life.versions.front().after[*column]).value_or(0) < 0);
     }
   }
-  return signs.size() == 2;
+  return are_negative;
+}
+
+// The parent whose state decides whether a row counts, because the row has none of its own.
+const Reference* deciding_parent(const TableFacts& table) {
+  const auto found = std::ranges::find_if(table.references, [](const Reference& it) {
+    return it.parent->has_new_rows() && it.parent->main_state();
+  });
+  return table.state_columns.empty() && table.levels.empty() && found != table.references.end()
+             ? &*found
+             : nullptr;
 }
 
 void add_totals_of(const Facts& facts, const TableFacts& table, std::vector<Total>& all) {
@@ -125,12 +177,24 @@ void add_totals_of(const Facts& facts, const TableFacts& table, std::vector<Tota
       summed.emplace_back(column);
     }
   }
-  for (const Selection& selection : selections_of(table)) {
-    for (const std::optional<std::size_t>& column : summed) {
+  const Reference* const parent = deciding_parent(table);
+  const auto add = [&all](Total total) {
+    if (total.is_anchor || std::ranges::any_of(total.changes, std::identity())) {
+      all.push_back(std::move(total));
+    }
+  };
+  for (const std::optional<std::size_t>& column : summed) {
+    const std::set<bool> signs = signs_in(table, column);
+    for (const Selection& selection : selections_of(table)) {
       Total total = total_of(facts, table, column, selection);
-      total.is_anchor = column && has_both_signs(table, *column) && total.change() == 0;
-      if (total.is_anchor || std::ranges::any_of(total.changes, std::identity())) {
-        all.push_back(std::move(total));
+      total.is_ledger = signs.contains(true);
+      total.is_anchor = signs.size() == 2 && total.change() == 0;  // as in double entry
+      total.ignores_parent_state = parent != nullptr && !total.is_ledger;
+      add(std::move(total));
+    }
+    if (parent != nullptr && !signs.contains(true)) {
+      for (const Selection& selection : selections_of(*parent->parent)) {
+        add(total_by_parent(facts, table, column, *parent, selection));
       }
     }
   }
@@ -212,6 +276,7 @@ std::optional<Equation::Rank> rank_of(const Facts& facts,
   const Total& last = *terms.back().total;
   const std::int64_t ratio = terms.front().factor * std::abs(terms.back().factor);
   const bool is_indirect = (anchor.table == nullptr && last.is_anchor) ||
+                           (anchor.table != nullptr && last.ignores_parent_state) ||
                            (last.table != nullptr && means(last.table->name(), Meaning::temporary));
   return Equation::Rank(course.by_request.size(), terms.size(), is_indirect, course.steps_apart,
                         ratio != 1 && ratio != kCentsPerUnit, !last.column, last.states);
@@ -366,25 +431,35 @@ void add_totals(const Facts& facts, Suggestions& to) {
     }
   }
   std::set<const Total*> explained;
-  const auto explain = [&](const Total& anchor, const std::string& name) {
-    for (const Equation& found : EquationSearch(facts, anchor).among(all)) {
-      const bool is_best = explained.insert(&anchor).second;
-      to.checks.emplace_back(check_of(facts, found)).total = name;
-      for (const auto& [factor, total] : is_best ? found.terms : std::vector<Equation::Term>()) {
-        explained.insert(total);
-      }
+  const auto explain = [&](const Total& anchor, const std::vector<Total>& by,
+                           const std::string& name) {
+    const std::vector<Equation> found = EquationSearch(facts, anchor).among(by);
+    for (const Equation& equation : found) {
+      to.checks.emplace_back(check_of(facts, equation)).total = name;
     }
+    return found.empty() ? std::vector<Equation::Term>() : found.front().terms;
   };
   for (const Total& total : all) {
-    if (total.is_anchor && !explained.contains(&total)) {
-      explain(total, to.totals.emplace_back(total.words));
+    if (!total.is_anchor || explained.contains(&total)) {
+      continue;
+    }
+    for (const auto& [factor, term] : explain(total, all, to.totals.emplace_back(total.words))) {
+      explained.insert(term);
+      // A ledger that records each change agrees with any mistake, so the orders must agree too.
+      if (term != &total && term->is_ledger) {
+        std::vector<Total> others;
+        std::ranges::copy_if(all, std::back_inserter(others), [&, term = term](const Total& it) {
+          return it.table != term->table && !it.is_anchor;
+        });
+        explain(total, others, total.words + " beside its ledger");
+      }
     }
   }
   const std::array of_bank{total_of_bank(facts, false), total_of_bank(facts, true)};
   if (!facts.sample.payments.empty()) {
     to.totals.push_back(of_bank.front().words);
     for (const Total& total : of_bank) {
-      explain(total, to.totals.back());
+      explain(total, all, to.totals.back());
     }
   }
 }

@@ -79,13 +79,15 @@ SuggestedChecks suggest_by_serial_runs(const Project& project, trial::Setup setu
     }
   }
   SuggestedChecks found{.unchecked = suggestions.totals};
+  std::set<std::string> explained;
   for (std::size_t i = 0; i < results.size(); ++i) {
     const suggest::Check& check = suggestions.checks[i];
     const bool fails = results[i].contains(CheckResult::fails);
     if (results[i].contains(CheckResult::is_useless) || (fails && !check.is_obvious) ||
-        (!check.total.empty() && std::erase(found.unchecked, check.total) == 0)) {
+        (!check.total.empty() && !explained.insert(check.total).second)) {
       continue;
     }
+    std::erase(found.unchecked, check.total);
     if (fails) {
       found.broken.push_back(check.name);
     }
