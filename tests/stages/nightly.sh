@@ -226,6 +226,7 @@ images() {
   tests/traces/compose/images/podman "$build"
 }
 
+suggested() { SHARE="$(size "$((SEED % 6))/6" 0/1)" tests/traces/compose/suggested/run "$build"; }
 verdicts() { tests/traces/compose/false_passes/verdicts "$build"; }
 models() { tests/traces/compose/models/run "$build"; }
 gallery() { tests/simnet/gallery/run "$build" "$(size 10 50)" "$(size "$((SEED % 4))/4" 0/1)"; }

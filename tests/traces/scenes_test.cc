@@ -63,6 +63,7 @@ TEST(Scenes, EachHoldsAndReachesItsPathOfTheMoney) {
       {"payout_provider", {"client.won"}},
       {"prizes", {"prizes.range_was_a_part", "command.credit_prizes"}},
       {"lotto", {"saga.sold_out", "draws.jackpot_grew", "command.credit_prizes"}},
+      {"blocked_payouts", {"drill.restore_confirmed", "command.record_dispute", "command.withdraw"}},
       {"site_payouts", {"player.asked_for_a_payout", "command.record_payout"}},
       {"restarts", {"fault.power_cut", "fault.crash", "command.record_payout"}},
       {"restore", {"drill.restore_confirmed", "desk.stray_charge_refunded", "client.won"}},

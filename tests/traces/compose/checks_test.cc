@@ -395,25 +395,5 @@ TEST_F(RowChecks, ARowHasNoSecretAndStaysText) {
   EXPECT_FALSE(has(read("report.html") + read("page.html"), "</script>$"));
 }
 
-TEST_F(RowChecks, InitProposesTheTablesOfTheSchema) {
-  add("shop", "sleep 1");
-  folder_.write("schema.sql",
-                "\xEF\xBB\xBF"
-                "CREATE TABLE IF NOT EXISTS public.\"orders\" (id int);\r\n"
-                "create table passes (o int REFERENCES orders); CREATE TABLE users (id int);\r\n"
-                "CREATE TABLE order_history (id int); -- CREATE TABLE stock (id int)");
-  expect({"init"}, 0, {"proposes to compare orders, passes with"});
-  EXPECT_TRUE(has(read("compose.drawproof.yaml"), "tables: [orders, passes]"));
-}
-
-TEST_F(RowChecks, InitKnowsATableByAColumnOfStockOrMoney) {
-  add("shop", "sleep 1");
-  folder_.write("schema.sql",
-                "CREATE TABLE products (id int, price numeric(8, 2), \"Stock\" int);\n"
-                "CREATE TABLE events (available_seats int); CREATE TABLE photos (stock_id int);\n"
-                "CREATE TABLE tags (name text DEFAULT 'stock'); INSERT INTO tags VALUES (stock)");
-  expect({"init"}, 0, {"proposes to compare events, products with"});
-}
-
 }  // namespace
 }  // namespace compose_command_test
