@@ -141,9 +141,9 @@ std::string rows_in_words(const TableFacts& table, const Selection& selection) {
     return table.name();
   }
   const std::string& column = table.column_name(selection.by->column);
-  if (selection.by->by_null) {
-    return fmt::format("{} {} {}", table.name(), selection.states.contains("") ? "with" : "without",
-                       column);
+  const bool is_set = selection.states == std::set<Value>{"t"} || selection.states.contains("");
+  if (selection.by->by_null || is_set || selection.states == std::set<Value>{"f"}) {
+    return fmt::format("{} {} {}", table.name(), is_set ? "with" : "without", column);
   }
   std::vector<std::string> states;
   for (const Value& state : selection.states) {
