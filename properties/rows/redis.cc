@@ -49,10 +49,11 @@ class RedisReader {
       add_keys(number, keys, filler);
     }
     if (table.is_incomplete) {
-      throw Unreadable(fmt::format(
-          "the keys of the query have more than {} values or {} MiB; choose fewer with a condition "
-          "such as `key LIKE 'stock:%'`",
-          kRowsLimit, kResultLimit_bytes >> 20U));
+      throw QueryError(fmt::format("the keys of the query have more than {} values or {} MiB; "
+                                   "choose fewer with a condition "
+                                   "such as `key LIKE 'stock:%'`",
+                                   kRowsLimit, kResultLimit_bytes >> 20U),
+                       false);
     }
     return table;
   }

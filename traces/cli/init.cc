@@ -129,13 +129,13 @@ bool add_checks(const compose::Words& files, const std::string& own_file) {
                                  .called_as = "drawproof",
                                  .environment = from_environment,
                                  .more_files = compose::Words(files.begin() + 1, files.end())});
+    if (!found.checks.empty()) {
+      compose::append_checks(found.checks, own_file);
+    }
   } catch (const faults::InputError& error) {
     say_row("To fix", error.what());
     say_row("Checks", kChecksLater);
     return false;
-  }
-  if (!found.checks.empty()) {
-    compose::append_checks(found.checks, own_file);
   }
   say_row("Checks", !found.checks.empty() ? "added to " + own_file + ". Read and edit them:"
                     : found.known > 0     ? "the project has all that the runs suggest"

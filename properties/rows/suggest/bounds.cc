@@ -64,6 +64,7 @@ void add_redis_never_negative(const Facts& facts, const TableFacts& redis, Sugge
   const std::size_t field = redis.end->column("field");
   const std::size_t value = redis.end->column("value");
   std::set<std::string> keys;
+  std::set<std::string> fields;
   for (const Life& life : redis.lives) {
     for (const Life::Version& it : life.versions) {
       if (it.before.empty() || it.after.empty() ||
@@ -71,20 +72,24 @@ void add_redis_never_negative(const Facts& facts, const TableFacts& redis, Sugge
         continue;
       }
       const std::string name = it.after[key].value_or("") + " " + it.after[field].value_or("");
-      if (means(name, Meaning::stock) || means(name, Meaning::money)) {
+      const Life::Version& first = life.versions.front();
+      if ((means(name, Meaning::stock) || means(name, Meaning::money)) &&
+          amount_in(life.is_new() ? first.after : first.before, value) >= 0) {
         keys.insert(text_sql(it.after[key].value_or(""), redis.engine));
+        fields.insert(text_sql(it.after[field].value_or(""), redis.engine));
       }
     }
   }
   if (!keys.empty()) {
-    to.checks.push_back(
-        {.name = fmt::format("no count on {} is negative", redis.machine),
-         .reason = "Requests have lowered these keys.",
-         .query = fmt::format("SELECT key, field, value FROM redis_keys WHERE key IN ({}) AND "
-                              "value < 0",
-                              fmt::join(keys, ", ")),
-         .database = facts.database_of(redis),
-         .is_obvious = true});
+    const std::string counts =
+        fmt::format("SELECT key, field, value FROM redis_keys WHERE key IN ({}) AND field IN ({})",
+                    fmt::join(keys, ", "), fmt::join(fields, ", "));
+    to.checks.push_back({.name = "no count in Redis is negative",
+                         .reason = "Requests have lowered these keys.",
+                         .query = counts + " AND value < 0",
+                         .database = facts.database_of(redis),
+                         .witness = counts,
+                         .is_obvious = true});
   }
 }
 

@@ -70,10 +70,12 @@ void classify_columns(TableFacts& table) {
     const std::set<Value> values = values_in(table, column);
     const bool is_updated = table.is_updated(column);
     const bool is_counted = means(name, Meaning::stock) || means(name, Meaning::money);
-    if (means(name, Meaning::state)) {
+    if (means(name, Meaning::state) && !table.end->columns[column].is_time) {
       table.state_columns.push_back({.column = column});
     } else if (!is_updated) {
-      if (means(name, Meaning::undoing) && values.size() == 1) {
+      const bool is_unset =
+          values.size() == 1 && std::set<Value>{Value(), "f", "0"}.contains(*values.begin());
+      if (is_unset && means(name, Meaning::undoing) && !means(name, Meaning::bookkeeping)) {
         table.undoing_columns.push_back(column);
       }
     } else if (table.is_quantity(column) &&
@@ -87,6 +89,9 @@ void classify_columns(TableFacts& table) {
       nullable.push_back({.column = column, .by_null = true});
     }
   }
+  // The state of an address does not change.
+  std::ranges::stable_partition(table.state_columns,
+                                [&](const StateColumn& it) { return table.is_updated(it.column); });
   table.state_columns.insert(table.state_columns.end(), flags.begin(), flags.end());
   table.state_columns.insert(table.state_columns.end(), nullable.begin(), nullable.end());
 }
@@ -149,6 +154,14 @@ bool is_borne_out(const TableFacts& child, const Reference& reference) {
   });
 }
 
+std::map<Value, const Row*> rows_by(const rows::Table& table, std::size_t column) {
+  std::map<Value, const Row*> rows;
+  for (const Row& row : table.rows) {
+    rows.emplace(row[column], &row);
+  }
+  return rows;
+}
+
 void add_references(const std::deque<TableFacts>& all, TableFacts& child) {
   for (std::size_t column = 0; column < child.end->columns.size(); ++column) {
     for (const TableFacts& parent : all) {
@@ -156,12 +169,14 @@ void add_references(const std::deque<TableFacts>& all, TableFacts& child) {
         continue;
       }
       for (const std::size_t target : referable_columns(child.end->columns[column], *parent.end)) {
-        const Reference reference{.column = column, .parent = &parent, .parent_column = target};
+        Reference reference{.column = column, .parent = &parent, .parent_column = target};
         const auto lacks_it = [&](const Life& it) {
           return it.is_new() && !it.versions.front().after[column];
         };
         if (target < parent.end->columns.size() && is_borne_out(child, reference)) {
-          child.references.push_back(reference);
+          reference.first_parents = rows_by(*parent.start, target);
+          reference.last_parents = rows_by(*parent.end, target);
+          child.references.push_back(std::move(reference));
           break;
         }
         if (!child.is_updated(column) && std::ranges::any_of(child.lives, lacks_it)) {
@@ -194,9 +209,8 @@ bool Selection::has_provisional_state() const {
 }
 
 const Row* Reference::parent_of(const Row& child) const {
-  const auto found = std::ranges::find(parent->end->rows, child[column],
-                                       [this](const Row& row) { return row[parent_column]; });
-  return found == parent->end->rows.end() ? nullptr : &*found;
+  const auto found = last_parents.find(child[column]);
+  return found == last_parents.end() ? nullptr : found->second;
 }
 
 const Life* Reference::life_of_parent(const Row& child) const {
@@ -301,11 +315,12 @@ std::size_t Facts::step_at(std::int64_t at_us) const {
 }
 
 std::size_t Facts::request_at(std::int64_t at_us) const {
-  const auto found = std::ranges::find_if(sample.requests, [at_us](const Request& it) {
-    return it.began_us <= at_us && at_us <= it.answered_us;
-  });
-  return found == sample.requests.end() ? kBackground
-                                        : static_cast<std::size_t>(found - sample.requests.begin());
+  for (std::size_t i = sample.requests.size(); i-- > 0;) {
+    if (sample.requests[i].began_us <= at_us && at_us <= sample.requests[i].answered_us) {
+      return i;
+    }
+  }
+  return kBackground;
 }
 
 std::size_t Facts::end_of_work(std::size_t step) const {

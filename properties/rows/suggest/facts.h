@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -78,6 +79,9 @@ struct Reference {
   std::size_t column = 0;
   const TableFacts* parent = nullptr;
   std::size_t parent_column = 0;
+  // The parent's rows at the start and at the end, by that column.
+  std::map<Value, const Row*> first_parents = {};
+  std::map<Value, const Row*> last_parents = {};
 };
 
 struct TableFacts {

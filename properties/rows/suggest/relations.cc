@@ -13,6 +13,9 @@ namespace {
 // Whether the later step comes without a further request of a client. A webhook may follow from one
 // that has paid at the bank.
 bool follows_by_itself(const Facts& facts, std::size_t earlier, std::size_t later) {
+  if (facts.sample.history.is_cut_short && later + 1 == facts.steps.size()) {
+    return false;  // that step has the changes of many requests
+  }
   const Step& from = facts.steps[earlier];
   const Step& to = facts.steps[later];
   const auto pays_between = [&](const Request& it) {
@@ -29,7 +32,13 @@ class Relation {
         child_(child),
         parent_(*reference.parent),
         reference_(reference),
-        finished_(child.finished()) {}
+        finished_(child.finished()) {
+    for (const Row& row : child.end->rows) {
+      if (finished_.has(row)) {
+        children_.insert(row[reference.column]);
+      }
+    }
+  }
 
   // As: a payment implies that its order is paid. Rows that came with their parent, such as the
   // items of an order, stay whatever becomes of it.
@@ -112,9 +121,8 @@ class Relation {
            child[reference_.column] == parent[reference_.parent_column];
   }
 
-  std::ptrdiff_t children_of(const Row& parent) const {
-    return std::ranges::count_if(
-        child_.end->rows, [&](const Row& it) { return finished_.has(it) && refers(it, parent); });
+  std::size_t children_of(const Row& parent) const {
+    return children_.count(parent[reference_.parent_column]);
   }
 
   // Some parent must have come into the state and got its child without a further request.
@@ -156,6 +164,7 @@ class Relation {
   const TableFacts& parent_;
   const Reference& reference_;
   const Selection finished_;
+  std::multiset<Value> children_;  // what the finished ones refer to
 };
 
 // The states that each row has left by itself, or that a job ends if the client does not.

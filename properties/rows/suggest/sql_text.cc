@@ -1,6 +1,7 @@
 #include "properties/rows/suggest/sql_text.h"
 
 #include <algorithm>
+#include <cctype>
 
 #include "properties/rows/provided_tables.h"
 #include "system/text/text.h"
@@ -90,8 +91,17 @@ std::string key_sql(const TableFacts& table, std::vector<std::size_t> more,
 std::string text_sql(const std::string& text, rows::Engine engine) {
   const bool is_plain =
       std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~' && c != '\\'; });
-  return is_plain ? "'" + traces::escaped(text, {{'\'', "''"}}) + "'"
-                  : rows::text_literal(text, engine);
+  if (is_plain) {
+    return "'" + traces::escaped(text, {{'\'', "''"}}) + "'";
+  }
+  // A line break would change when the query is indented, or is read from YAML.
+  std::string sql;
+  for (const unsigned char c : rows::text_literal(text, engine)) {
+    sql += std::iscntrl(c) == 0               ? std::string(1, static_cast<char>(c))
+           : engine == rows::Engine::postgres ? fmt::format("\\x{:02x}", c)
+                                              : fmt::format("' || char({}) || '", c);
+  }
+  return sql;
 }
 
 std::string number_sql(Fixed number) {

@@ -13,8 +13,9 @@ Suggestions suggest_checks(const Sample& sample) {
   add_relations(facts, all);
   add_passing_states(facts, all);
   add_confirmations(facts, all);
-  std::set<std::string> names;
-  std::erase_if(all.checks, [&](const Check& it) { return !names.insert(it.name).second; });
+  for (Check& check : all.checks) {
+    check.name += check.database.empty() ? "" : " in " + check.database;
+  }
   return all;
 }
 

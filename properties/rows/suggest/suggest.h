@@ -41,7 +41,7 @@ struct Sample {
   rows::History history = {};
   std::map<std::string, rows::Engine> engines = {};  // by machine; SQLite is the default
   calls::Schema schema = {};
-  std::vector<Request> requests = {};  // in their order; they do not overlap
+  std::vector<Request> requests = {};  // in their order; only a long poll overlaps others
   std::vector<Payment> payments = {};
   std::vector<calls::Call> statements = {};  // the reads of SQL servers
 };
@@ -58,7 +58,7 @@ struct Check {
 };
 
 struct Suggestions {
-  std::vector<Check> checks = {};
+  std::vector<Check> checks = {};        // of those with one name, only one is to be taken
   std::vector<std::string> totals = {};  // of stock or money, each of which should get a check
 };
 

@@ -21,7 +21,10 @@ namespace {
 constexpr std::int64_t kCentsPerUnit = 100;
 
 struct Total {
-  Fixed change() const { return std::accumulate(changes.begin(), changes.end(), Fixed{0}); }
+  void add(std::size_t step, Fixed amount) {
+    changes[step] += amount;
+    change += amount;
+  }
 
   const TableFacts* table = nullptr;       // null: the bank
   std::optional<std::size_t> column = {};  // nothing: it counts rows
@@ -35,6 +38,7 @@ struct Total {
   std::string sql = {};
   Fixed start = 0;
   std::vector<Fixed> changes = {};  // by step
+  Fixed change = 0;                 // their sum
 };
 
 Total total_of(const Facts& facts, const TableFacts& table, std::optional<std::size_t> column,
@@ -55,7 +59,7 @@ Total total_of(const Facts& facts, const TableFacts& table, std::optional<std::s
   }
   for (const Life& life : table.lives) {
     for (const Life::Version& it : life.versions) {
-      total.changes[it.step] += value_of(it.after) - value_of(it.before);
+      total.add(it.step, value_of(it.after) - value_of(it.before));
     }
   }
   const std::string name = column ? table.column_name(*column) : "count";
@@ -84,19 +88,18 @@ Total total_by_parent(const Facts& facts, const TableFacts& child,
   };
   total.start = 0;
   for (const Row& row : child.start->rows) {
-    const auto found =
-        std::ranges::find(parent.start->rows, row[reference.column],
-                          [&](const Row& it) { return it[reference.parent_column]; });
-    total.start += found == parent.start->rows.end() ? 0 : value_of(row, *found);
+    const auto found = reference.first_parents.find(row[reference.column]);
+    total.start += found == reference.first_parents.end() ? 0 : value_of(row, *found->second);
   }
   std::ranges::fill(total.changes, 0);
+  total.change = 0;
   for (const Life& life : child.lives) {
     const Life* const of =
         life.is_new() ? reference.life_of_parent(life.versions.front().after) : nullptr;
     Fixed before = 0;
     for (std::size_t step = 0; of != nullptr && step < facts.steps.size(); ++step) {
       const Fixed now = value_of(life.as_of(step), of->as_of(step));
-      total.changes[step] += now - std::exchange(before, now);
+      total.add(step, now - std::exchange(before, now));
     }
   }
   total.states = of_parent.states.size();
@@ -188,7 +191,7 @@ void add_totals_of(const Facts& facts, const TableFacts& table, std::vector<Tota
     for (const Selection& selection : selections_of(table)) {
       Total total = total_of(facts, table, column, selection);
       total.is_ledger = signs.contains(true);
-      total.is_anchor = signs.size() == 2 && total.change() == 0;  // as in double entry
+      total.is_anchor = signs.size() == 2 && total.change == 0;  // as in double entry
       total.ignores_parent_state = parent != nullptr && !total.is_ledger;
       add(std::move(total));
     }
@@ -208,8 +211,7 @@ Total total_of_bank(const Facts& facts, bool counts) {
                             : "SELECT coalesce(sum(amount - refunded), 0) FROM bank_charges",
               .changes = std::vector<Fixed>(facts.steps.size())};
   for (const Payment& payment : facts.sample.payments) {
-    total.changes[facts.step_at(payment.at_us)] +=
-        (counts ? payment.charges : payment.amount) * kOne;
+    total.add(facts.step_at(payment.at_us), (counts ? payment.charges : payment.amount) * kOne);
   }
   return total;
 }
@@ -325,8 +327,8 @@ class EquationSearch {
     if (!can_be_joined(anchor_, other)) {
       return;
     }
-    const Fixed own = anchor_.change();
-    const Fixed theirs = other.change();
+    const Fixed own = anchor_.change;
+    const Fixed theirs = other.change;
     const auto consider_with = [&](std::int64_t factor, std::int64_t other_factor) {
       consider({{.factor = factor, .total = &anchor_}, {.factor = other_factor, .total = &other}});
     };
@@ -361,14 +363,12 @@ class EquationSearch {
 
   void consider_triple(const Total& second, const Total& third) {
     if (!can_be_joined(anchor_, second) || !can_be_joined(anchor_, third) ||
-        !can_be_joined(second, third) || second.change() == 0 || third.change() == 0) {
+        !can_be_joined(second, third) || second.change == 0 || third.change == 0) {
       return;
     }
     for (const std::int64_t second_factor : {1, -1}) {
       for (const std::int64_t third_factor : {1, -1}) {
-        if (anchor_.change() + (second_factor * second.change()) +
-                (third_factor * third.change()) ==
-            0) {
+        if (anchor_.change + (second_factor * second.change) + (third_factor * third.change) == 0) {
           consider({{.total = &anchor_},
                     {.factor = second_factor, .total = &second},
                     {.factor = third_factor, .total = &third}});
@@ -445,13 +445,14 @@ void add_totals(const Facts& facts, Suggestions& to) {
     }
     for (const auto& [factor, term] : explain(total, all, to.totals.emplace_back(total.words))) {
       explained.insert(term);
-      // A ledger that records each change agrees with any mistake, so the orders must agree too.
-      if (term != &total && term->is_ledger) {
+      // A ledger that records each change agrees with any mistake, and so does `sold` beside
+      // `stock`. So the orders must agree too.
+      if (term != &total && (term->is_ledger || term->table == total.table)) {
         std::vector<Total> others;
         std::ranges::copy_if(all, std::back_inserter(others), [&, term = term](const Total& it) {
           return it.table != term->table && !it.is_anchor;
         });
-        explain(total, others, total.words + " beside its ledger");
+        explain(total, others, total.words + ", again");
       }
     }
   }

@@ -48,6 +48,7 @@ TEST_F(SuggestedChecks, FindARaceAndSayWhereTheyStand) {
           "the sum of products.stock agrees with the number of orders",
           "each confirmed POST /buy/ann has its row of orders"});
   const std::string text = read("compose.drawproof.yaml");
+  ASSERT_TRUE(has(text, "products.stock is")) << text;
   EXPECT_FALSE(has(text, "bookings") || has(text, "orders_old") || has(text, "tables:")) << text;
   const auto check = text.begin() + static_cast<std::ptrdiff_t>(text.find("products.stock is"));
   const std::string line = std::to_string(2 + std::count(text.begin(), check, '\n'));

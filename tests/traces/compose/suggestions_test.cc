@@ -103,6 +103,27 @@ TEST_F(Suggestions, StockAgreesWithItsLedgerAndWithTheItemsOfOrdersThatHoldIt) {
   EXPECT_TRUE(suggests("are left", "state = 'allocated'"));
 }
 
+TEST_F(Suggestions, TwoCountersOfOneRowDoNotVouchForEachOther) {
+  table("products", {"id", "stock", "sold"}, {{"1", "5", "0"}});
+  table("orders", {"id"});
+  request("/order", "a");
+  commit({{"products", {"1", "4", "1"}}, {"orders", {"1"}}});
+  request("/order", "b");
+  commit({{"products", {"1", "3", "2"}}, {"orders", {"2"}}});
+  EXPECT_TRUE(suggests("the number of orders", "orders_count <> 5"));
+}
+
+TEST_F(Suggestions, OnlyTheStateThatChangesSelectsRows) {
+  table("orders", {"id", "shipping_state", "status", "failed_attempts", "cancel_token"});
+  request("/order", "a", "{}\n");
+  commit({{"orders", {"1", "CA", "pending", "0", "ab12"}}});
+  charge(4500);
+  commit({{"orders", {"1", "CA", "paid", "0", "ab12"}}});
+  EXPECT_TRUE(suggests("charges", "FROM orders WHERE status = 'paid')"));
+  EXPECT_EQ(query_of("are left"), "SELECT id, status FROM orders WHERE status = 'pending'");
+  EXPECT_TRUE(suggests("confirmed", "r.response = '{}' || char(10) || ''"));
+}
+
 TEST_F(Suggestions, NothingRestsOnAClientThatComesBack) {
   table("bookings", {"id", "status"});
   for (const char* const id : {"1", "2"}) {

@@ -136,7 +136,9 @@ void Checks::between_events(bool have_clients_begun) {
       judge_.note_database_file();
       sqlite_commits_us_.push_back(traces::microseconds(world_.now()));
     }
-    if (recorder_ && (!gate_ || is_sampled() || recorder_->history().start.empty())) {
+    if (recorder_ && gate_ && is_sampled() && gate_->beginnings().empty()) {
+      recorder_.emplace(world_, calls_, reader_);  // a migration is no part of the sample
+    } else if (recorder_ && (!gate_ || is_sampled() || recorder_->history().start.empty())) {
       recorder_->on_commit(commit);
     }
   }

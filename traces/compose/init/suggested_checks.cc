@@ -80,6 +80,7 @@ SuggestedChecks suggest_by_serial_runs(const Project& project, trial::Setup setu
   }
   SuggestedChecks found{.unchecked = suggestions.totals};
   std::set<std::string> explained;
+  std::set<std::string> names;
   for (std::size_t i = 0; i < results.size(); ++i) {
     const suggest::Check& check = suggestions.checks[i];
     const bool fails = results[i].contains(CheckResult::fails);
@@ -88,6 +89,9 @@ SuggestedChecks suggest_by_serial_runs(const Project& project, trial::Setup setu
       continue;
     }
     std::erase(found.unchecked, check.total);
+    if (!names.insert(check.name).second) {
+      continue;
+    }
     if (fails) {
       found.broken.push_back(check.name);
     }
