@@ -13,8 +13,11 @@ Suggestions suggest_checks(const Sample& sample) {
   add_relations(facts, all);
   add_passing_states(facts, all);
   add_confirmations(facts, all);
+  std::map<std::string, std::string> first_database;  // by name
   for (Check& check : all.checks) {
-    check.name += check.database.empty() ? "" : " in " + check.database;
+    if (first_database.emplace(check.name, check.database).first->second != check.database) {
+      check.name += " in " + check.database;
+    }
   }
   return all;
 }
