@@ -1,7 +1,7 @@
 #include "system/input/utf8.h"
 
-#include <algorithm>
 #include <utf8proc.h>
+#include <algorithm>
 
 #include <array>
 
