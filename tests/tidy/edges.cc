@@ -36,7 +36,8 @@ std::set<std::string_view> with(std::set<std::string_view> some,
 // What the systems, the commands and the reports may use. graph.h keeps them free of cycles.
 const std::set<std::string_view> kPlatform = {
     "system/input", "system/text", "system/script", "system/probe", "system/sqlite", "simnet", "simnet/guests",
-    "simnet/calls", "faults", "properties/engine", "properties/rows", "properties/model", "traces"};
+    "simnet/calls", "faults", "properties/engine", "properties/rows", "properties/rows/suggest", "properties/model",
+    "traces"};
 
 // traces/lottery and tests/ are not listed. They may use everything, except that traces/lottery may
 // not use traces/cli. Of traces/cli only main() knows the lottery, so the rest builds without it.
@@ -186,6 +187,7 @@ const Module kModules[] = {
     {"properties/rows",
      {"simnet", "simnet/calls", "faults", "system/text", "system/sqlite", kInvariant},
      {"openssl", "sqlite3.h"}},
+    {"properties/rows/suggest", {"properties/rows", "simnet/calls", "system/text", kInvariant}, {}},
     {"properties/engine",
      {"system/input", "system/text", kInvariant, "simnet", "simnet/guests", "simnet/calls", "faults",
       "properties/rows"},

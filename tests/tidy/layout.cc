@@ -26,6 +26,11 @@ bool is_released(const std::string& path, std::string_view noun) {
       {"traces/trial/bank.h", {"bank"}},
       // `builtin: bank`, which does the same
       {"traces/compose/", {"bank"}},
+      // the checks of its records
+      {"properties/rows/provided_tables.h", {"bank"}},
+      {"properties/rows/suggest/", {"bank"}},
+      // what other shops call their tables
+      {"properties/rows/suggest/names.cc", {"ticket", "purchase", "payout"}},
       // OpenSSL's name for what resumes a session
       {"simnet/containers/tls/terminator.cc", {"ticket"}},
       // the model of Jepsen's bank workload

@@ -12,7 +12,7 @@ namespace {
 
 Fixed amount_in(const Row& row, std::size_t column) { return fixed_in(row[column]).value_or(0); }
 
-// A balance that goes below zero from zero is the source of the money in a double-entry ledger.
+// A balance that goes below zero from zero is the source of the money in double-entry books.
 bool may_be_negative(const TableFacts& table, std::size_t column) {
   const auto is_negative = [&](const Row& row) {
     return !row.empty() && amount_in(row, column) < 0;
@@ -199,7 +199,7 @@ bool add_limit_of_parent(const Facts& facts, const TableFacts& child, const Tabl
 bool add_limit_of_rows(const Facts& facts, const TableFacts& child, Suggestions& to) {
   const auto limits_all = [&](const TableFacts& it) {
     return &it != &child && it.machine == child.machine && it.start->rows.size() == 1 &&
-           it.end->rows.size() == 1 && means(child.name(), Meaning::purchase) &&
+           it.end->rows.size() == 1 && means(child.name(), Meaning::order) &&
            add_limit_of_parent(facts, child, it, nullptr, to);
   };
   const auto limits_own = [&](const Reference& it) {

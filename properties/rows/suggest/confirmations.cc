@@ -228,20 +228,20 @@ std::map<std::string, Effects> effects_by_operation(const Facts& facts, const Ta
 
 }  // namespace
 
-// An operation gets one check, and that of a purchase or a parent is better than others. Beside a
-// purchase, a sign-up or a cart gets none.
+// An operation gets one check, and that of an order or a parent is better than others. Beside an
+// order, a sign-up or a cart gets none.
 void add_confirmations(const Facts& facts, Suggestions& to) {
   using Rank = std::tuple<bool, bool>;
   std::map<std::string, std::pair<Rank, Check>> best;
-  const bool has_purchases = std::ranges::any_of(facts.tables, [](const TableFacts& it) {
-    return !it.lives.empty() && means(it.name(), Meaning::purchase);
+  const bool has_orders = std::ranges::any_of(facts.tables, [](const TableFacts& it) {
+    return !it.lives.empty() && means(it.name(), Meaning::order);
   });
   for (const TableFacts& table : facts.tables) {
     const bool is_of_visitor = means(table.name(), Meaning::visitor);
-    if (table.is_record || (is_of_visitor && has_purchases)) {
+    if (table.is_record || (is_of_visitor && has_orders)) {
       continue;
     }
-    const Rank rank(means(table.name(), Meaning::purchase),
+    const Rank rank(means(table.name(), Meaning::order),
                     std::ranges::none_of(table.references, [](const Reference& it) {
                       return it.parent->has_new_rows();
                     }));

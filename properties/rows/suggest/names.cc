@@ -16,7 +16,7 @@ std::string_view vocabulary_of(Meaning meaning) {
              "processed visit* transition* timeline feed* changelog*";
     case Meaning::temporary:
       return "cart* basket* hold holds reservation* lease*";
-    case Meaning::purchase:
+    case Meaning::order:
       return "order* booking* purchase* sale* ticket* subscription* transfer* withdrawal* payout* "
              "pledge* donation* enrol* claim* rental*";
     case Meaning::visitor:

@@ -12,7 +12,7 @@ enum class Meaning : std::uint8_t {
   // Of tables.
   record,     // of attempts or messages, which differ between correct runs
   temporary,  // its rows may expire
-  purchase,
+  order,
   visitor,
   // Of columns.
   stock,

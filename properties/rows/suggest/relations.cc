@@ -79,7 +79,7 @@ class Relation {
         .database = facts_.database_of(child_)};
   }
 
-  // As: each paid order has one ticket.
+  // As: each paid order has one invoice.
   std::optional<Check> state_implies_child() const {
     Selection implying = parent_.finished();
     if (!implying.by && (!parent_.has_new_rows() || !implies_child(implying))) {

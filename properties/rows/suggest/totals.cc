@@ -31,7 +31,7 @@ struct Total {
   std::size_t states = 0;                  // that it selects
   bool is_anchor = false;
   bool has_fractions = false;
-  bool is_ledger = false;             // it has negative entries, which undo others
+  bool is_journal = false;            // it has negative entries, which undo others
   bool ignores_parent_state = false;  // so it may count the items of an order that has failed
   std::string words = {};
   std::string alias = {};
@@ -190,9 +190,9 @@ void add_totals_of(const Facts& facts, const TableFacts& table, std::vector<Tota
     const std::set<bool> signs = signs_in(table, column);
     for (const Selection& selection : selections_of(table)) {
       Total total = total_of(facts, table, column, selection);
-      total.is_ledger = signs.contains(true);
+      total.is_journal = signs.contains(true);
       total.is_anchor = signs.size() == 2 && total.change == 0;  // as in double entry
-      total.ignores_parent_state = parent != nullptr && !total.is_ledger;
+      total.ignores_parent_state = parent != nullptr && !total.is_journal;
       add(std::move(total));
     }
     if (parent != nullptr && !signs.contains(true)) {
@@ -445,9 +445,9 @@ void add_totals(const Facts& facts, Suggestions& to) {
     }
     for (const auto& [factor, term] : explain(total, all, to.totals.emplace_back(total.words))) {
       explained.insert(term);
-      // A ledger that records each change agrees with any mistake, and so does `sold` beside
+      // A journal that records each change agrees with any mistake, and so does `sold` beside
       // `stock`. So the orders must agree too.
-      if (term != &total && (term->is_ledger || term->table == total.table)) {
+      if (term != &total && (term->is_journal || term->table == total.table)) {
         std::vector<Total> others;
         std::ranges::copy_if(all, std::back_inserter(others), [&, term = term](const Total& it) {
           return it.table != term->table && !it.is_anchor;

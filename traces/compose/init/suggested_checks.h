@@ -2,7 +2,8 @@
 #pragma once
 
 #include "properties/rows/suggest/suggest.h"
-#include "traces/compose/baseline.h"
+#include "traces/compose/project/project.h"
+#include "traces/trial/engine/setup.h"
 
 namespace compose {
 
